@@ -52,6 +52,7 @@ public enum Prerequisite {
     PYTHON("Install the package python3.", "command -v python3"),
     RCLONE("Install the package rclone.", "command -v rclone"),
     REDIS("Install the package redis-server.", "command -v redis-server && command -v redis-cli"),
+    RUNC("Install the package runc.", "PATH=$PATH:/usr/sbin; command -v runc"),
     SS("Install the package iproute2.", "command -v ss"),
     SYSTEMD_ANALYZE("Install the package systemd.", "command -v systemd-analyze"),
     UIDMAP("Install the package uidmap.", "command -v newuidmap && command -v newgidmap"),

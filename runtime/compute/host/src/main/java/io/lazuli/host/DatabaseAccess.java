@@ -2,6 +2,7 @@ package io.lazuli.host;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,13 @@ public record DatabaseAccess(
 
     public DatabaseAccess as(String other) {
         return new DatabaseAccess(name, host, port, user, password, parameters, other);
+    }
+
+    /** For code that finds the file of trusted certificates elsewhere. */
+    public DatabaseAccess withRootsAt(Path file) {
+        Map<String, String> changed = new HashMap<>(parameters);
+        changed.replace("sslrootcert", file.toString());
+        return new DatabaseAccess(name, host, port, user, password, changed, knownAs);
     }
 
     public String url() {

@@ -26,14 +26,19 @@ public final class SystemTool implements AutoCloseable {
     private final CompletableFuture<String> errors = new CompletableFuture<>();
 
     public SystemTool(List<String> command, Duration timeout) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command).directory(Path.of("/").toFile());
-        builder.environment().clear();
-        builder.environment().put("PATH", PATH);
-        this.process = builder.start();
+        this.process = builder(command).start();
         this.timeout = timeout;
         var unused = timedOut.completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .thenRun(process.toHandle()::destroyForcibly);
         Thread.ofPlatform().daemon().name("tool-errors").start(this::readErrors);
+    }
+
+    /** For a tool that has no timeout. */
+    public static ProcessBuilder builder(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(command).directory(Path.of("/").toFile());
+        builder.environment().clear();
+        builder.environment().put("PATH", PATH);
+        return builder;
     }
 
     /** The program's path. */

@@ -13,6 +13,7 @@ import io.lazuli.host.WorkflowAccess;
 import io.lazuli.host.agent.NodeAgent;
 import io.lazuli.host.disk.DiskNeeds;
 import io.lazuli.host.exit.NodeExits;
+import io.lazuli.host.image.ImageSource;
 import io.lazuli.host.link.NodeServices;
 import io.lazuli.host.network.SandboxNetworks;
 import io.lazuli.host.packages.PackageSource;
@@ -97,7 +98,8 @@ public final class NodeRoles implements Service {
                 node.require(NodeServices.class).and(node.require(NodeServices.OfWorkflows.class)),
                 node.require(RunListener.class), disk(node, fabric), projectResources,
                 node.all(SandboxNetworks.class).stream().findAny().orElse(SandboxNetworks.NONE),
-                node.all(InstanceVolumes.class).stream().findAny().orElse(InstanceVolumes.NONE)), "agent");
+                node.all(InstanceVolumes.class).stream().findAny().orElse(InstanceVolumes.NONE),
+                node.all(ImageSource.class).stream().findAny()), "agent");
         if (relay.isPresent()) {
             node.provide(Hooks.DiagnosisTopic.class,
                     new Hooks.DiagnosisTopic(CertificateApi.EXPOSED_TOPIC, () -> exposed(node.system(), agent)));

@@ -1,7 +1,6 @@
 package io.lazuli.host.agent;
 
 import io.lazuli.host.HostSettings;
-import io.lazuli.host.ImageSupport;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceStatus;
@@ -30,10 +29,13 @@ import io.lazuli.host.agent.SandboxMonitor.SandboxChanged;
 import io.lazuli.host.code.CodeRunner;
 import io.lazuli.host.code.Errors;
 import io.lazuli.host.code.PeerBoard;
+import io.lazuli.host.container.Containers;
 import io.lazuli.host.disk.DiskHolds;
 import io.lazuli.host.disk.DiskNeeds;
 import io.lazuli.host.identity.LinkedTokens;
 import io.lazuli.host.identity.TokenEndpoint;
+import io.lazuli.host.image.ImageLayers;
+import io.lazuli.host.image.ImageSource;
 import io.lazuli.host.instance.Grants;
 import io.lazuli.host.instance.RoleHostNames;
 import io.lazuli.host.instance.RoleInstance;
@@ -139,6 +141,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private final HostFileRequests fileRequests;
     private final SandboxMonitor sandboxMonitor;
     private final SandboxNetworks networks;
+    private final Containers containers;
     private final ProgramFinder programFinder;
     private final RoleHosts roleHosts;
     private final NodeJobs jobs;
@@ -156,7 +159,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             ActorContext<Command> context, TimerScheduler<Command> timers, HostSettings settings, NodeId node, String faultDomain,
             Path dataDirectory, PackageFetcher source, StorageAccess storage, RoleNetwork network, NodeServices services,
             RunListener runs, DiskNeeds disk, ProjectResources projectResources, NodeResources nodeResources,
-            SandboxNetworks networks, InstanceVolumes volumes) {
+            SandboxNetworks networks, InstanceVolumes volumes, Optional<ImageSource> images) {
         super(context);
         // Otherwise the part that logs first would give the logger its name.
         context.setLoggerName(NodeAgent.class);
@@ -188,13 +191,15 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 settings.sandbox(), settings.environment(), dataDirectory, blocking, () -> self.tell(new SandboxChanged()));
         this.networks = networks;
         networks.onChange(() -> self.tell(new SandboxChanged()));
-        this.sandboxMonitor = new SandboxMonitor(context, timers, node, sandboxes, disk.warnings());
+        this.containers = new Containers(images.map(stored -> new ImageLayers(dataDirectory, stored, disk)), blocking,
+                () -> self.tell(new SandboxChanged()));
+        this.sandboxMonitor = new SandboxMonitor(context, timers, node, sandboxes, containers, disk.warnings());
         this.programVolumes = new ProgramVolumes(volumes, dataDirectory);
         blocking.execute(programVolumes::cleanUp);
         this.volumeHolds = new VolumeHolds(volumes);
         volumes.onChange(() -> self.tell(new Reconcile()));
         this.instanceSurroundings = new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), allocator,
-                storage, runs, new Grants(projectResources, sandboxes, files, tokens, blocking, networks, storage),
+                storage, runs, new Grants(projectResources, sandboxes, files, tokens, blocking, networks, storage, containers),
                 new RoleHostNames(context.getSystem().settings().config()),
                 new ProgramFiles(packages.trees(), settings.overlays(), disk.writes()), nodeResources, programVolumes);
         this.programFinder = new ProgramFinder(node, packages, sandboxes, settings.environment(), blocking);
@@ -216,17 +221,17 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageFetcher source,
             StorageAccess storage, RoleNetwork network, NodeServices services) {
         return create(settings, node, faultDomain, dataDirectory, source, storage, network, services, spec -> () -> { },
-                DiskNeeds.unlimited(), ProjectResources.NONE, SandboxNetworks.NONE, InstanceVolumes.NONE);
+                DiskNeeds.unlimited(), ProjectResources.NONE, SandboxNetworks.NONE, InstanceVolumes.NONE, Optional.empty());
     }
 
     public static Behavior<Command> create(
             HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageFetcher source,
             StorageAccess storage, RoleNetwork network, NodeServices services, RunListener runs, DiskNeeds disk,
-            ProjectResources projectResources, SandboxNetworks networks, InstanceVolumes volumes) {
+            ProjectResources projectResources, SandboxNetworks networks, InstanceVolumes volumes, Optional<ImageSource> images) {
         NodeResources nodeResources = new NodeResources(settings.room(), dataDirectory);
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new NodeAgent(
                 context, timers, settings, node, faultDomain, dataDirectory.toAbsolutePath(), source, storage, network,
-                services, runs, disk, projectResources, nodeResources, networks, volumes)));
+                services, runs, disk, projectResources, nodeResources, networks, volumes, images)));
     }
 
     @Override
@@ -252,7 +257,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             case NodeAgentProtocol.Purge purge -> fileRequests.onPurge(purge);
             case NodeAgentProtocol.TrySandbox request -> sandboxMonitor.onTrySandbox(request);
             case SandboxMonitor.SandboxTried tried -> tried.replyTo().tell(report(tried.problem(), networks.problem()));
-            case NodeAgentProtocol.TryNetwork request -> reportAfter(networks.tryOne(), request.replyTo());
+            case NodeAgentProtocol.TryNetwork request ->
+                    reportAfter(containers.check().thenCompose(checked -> networks.tryOne()), request.replyTo());
             case NodeAgentProtocol.ApplyNetworkPolicy request ->
                     reportAfter(networks.applyPolicy().thenApply(applied -> ""), request.replyTo());
             case NetworkChecked checked -> checked.replyTo().tell(report(sandboxMonitor.problem(), checked.problem()));
@@ -292,6 +298,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             if (assign.catalog().isNewerThan(catalog)) {
                 catalog = assign.catalog();
                 instanceSurroundings.hostNames().learn(catalog);
+                containers.learn(catalog);
                 services.learn(catalog.callableRoles(), (digest, name) -> instanceSurroundings.packages().open(digest)
                         .thenApplyAsync(jars -> RoleClassLoader.finds(jars, name), blocking));
                 if (assign.instances().stream().anyMatch(InstanceSpec::needsNetwork)
@@ -366,6 +373,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             case LAST_REQUESTS -> publisher.tell(new WebPublisher.CutShort());
             case PACKAGES -> {
                 blocking.execute(programVolumes::cleanUp);
+                containers.sweep(catalog.keptPackages());
                 packageSweeper.sweep(
                         used -> programVolumes.withPackagesOfTakeovers(jobs.withPackagesOfRuns(used)), catalog.keptPackages());
             }
@@ -433,6 +441,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private void reconcile() {
         instanceSurroundings.programFiles().writes().assign(workload.instances());
         List<InstanceSpec> assigned = workload.instances().stream().filter(spec -> !diskHolds.isHeld(spec)).toList();
+        containers.use(assigned);
         packageSweeper.use(Stream.concat(assigned.stream(), instances.all().map(Running::spec)));
         if (volumeHolds.update(workload.instances(), Clock.system().epochMillis())) {
             subscribers.reportSoon();
@@ -451,6 +460,6 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 node, faultDomain, controllerEpoch, settings.maxInstances(),
                 Stream.concat(instances.all().map(Running::shown), held).toList(),
                 catalog.drainedNodes().contains(node), workload.isLeaving(), sandboxProblem, nodeResources.capacity(),
-                catalog.id(), networkProblem, ImageSupport.UNTRIED);
+                catalog.id(), networkProblem, containers.support());
     }
 }

@@ -5,6 +5,7 @@ import io.lazuli.host.NodeAgentProtocol.Command;
 import io.lazuli.host.NodeAgentProtocol.LocalCommand;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.code.Errors;
+import io.lazuli.host.container.Containers;
 import io.lazuli.host.sandbox.Sandboxes;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.NodeId;
@@ -17,7 +18,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /** Warns while sandboxes do not work on this node, and probes them until they do. Part of a {@link NodeAgent}. */
 final class SandboxMonitor {
 
-    /** So a node notices that bubblewrap was installed. */
+    /** So a node notices that bubblewrap or runc was installed. */
     private static final Duration SANDBOX_RETRY = Duration.ofSeconds(30);
     private static final String SANDBOX_WARNING = "sandbox";
 
@@ -31,14 +32,16 @@ final class SandboxMonitor {
     private final TimerScheduler<Command> timers;
     private final NodeId node;
     private final Sandboxes sandboxes;
+    private final Containers containers;
     private final NodeWarnings warnings;
 
     SandboxMonitor(ActorContext<Command> agent, TimerScheduler<Command> timers, NodeId node, Sandboxes sandboxes,
-            NodeWarnings warnings) {
+            Containers containers, NodeWarnings warnings) {
         this.agent = agent;
         this.timers = timers;
         this.node = node;
         this.sandboxes = sandboxes;
+        this.containers = containers;
         this.warnings = warnings;
         warnings.clear(SANDBOX_WARNING);
     }
@@ -49,7 +52,12 @@ final class SandboxMonitor {
     }
 
     void retry() {
-        sandboxes.tryOne();
+        if (!sandboxes.problem().isEmpty()) {
+            sandboxes.tryOne();
+        }
+        if (!containers.support().problem().isEmpty()) {
+            containers.check();
+        }
     }
 
     void onTrySandbox(NodeAgentProtocol.TrySandbox request) {
@@ -58,11 +66,14 @@ final class SandboxMonitor {
     }
 
     void updateWarning() {
-        if (sandboxes.problem().isEmpty()) {
+        if (sandboxes.problem().isEmpty() && containers.support().problem().isEmpty()) {
             timers.cancel(RetryDue.class);
-            warnings.clear(SANDBOX_WARNING);
         } else {
             timers.startTimerWithFixedDelay(RetryDue.class, new RetryDue(), SANDBOX_RETRY);
+        }
+        if (sandboxes.problem().isEmpty()) {
+            warnings.clear(SANDBOX_WARNING);
+        } else {
             warnings.raise(SANDBOX_WARNING, node + " cannot run the sandbox that a project needs: " + sandboxes.problem());
         }
     }

@@ -81,7 +81,7 @@ public record CodeSpec(
         Sandbox sandbox = grant.sandboxes().get().open(key);
         try {
             if (grant.network().isPresent()) {
-                sandbox.join(openNetwork(grant.network().get(), admission));
+                sandbox.join(openNetwork(admission));
             }
             return sandbox;
         } catch (IOException | RuntimeException e) {
@@ -90,9 +90,11 @@ public record CodeSpec(
         }
     }
 
-    private NetworkNamespace openNetwork(OwnNetwork network, RunIdentity.Admission admission) throws IOException {
-        Stream<HostPort> link =
-                options.command().isEmpty() ? Stream.of(new HostPort(LoopbackPort.HOST, place.link().port())) : Stream.empty();
+    /** For code that must have its own network. Blocks. */
+    public NetworkNamespace openNetwork(RunIdentity.Admission admission) throws IOException {
+        OwnNetwork network = grant.network().orElseThrow();
+        Stream<HostPort> link = options.command().isEmpty() && !options.hasImage()
+                ? Stream.of(new HostPort(LoopbackPort.HOST, place.link().port())) : Stream.empty();
         return network.open(Stream.concat(link, grant.databases().stream().map(one -> new HostPort(one.host(), one.port()))),
                 Stream.concat(admission.variables().values().stream(), Stream.of(place.workflows().connectionString())));
     }

@@ -2,6 +2,8 @@ package io.lazuli.host.code;
 
 import io.lazuli.host.DatabaseAccess;
 import io.lazuli.host.StorageAccess;
+import io.lazuli.host.container.ContainerFiles;
+import io.lazuli.host.container.Containers;
 import io.lazuli.host.identity.RunIdentity;
 import io.lazuli.host.log.Mask;
 import io.lazuli.host.network.OwnNetwork;
@@ -18,10 +20,11 @@ import java.util.stream.Stream;
  * @param secrets the values of settings by their keys
  * @param sandboxes present if the code may run only in a sandbox
  * @param network present if that sandbox must have its own network
+ * @param containers present for an image, whose layers are then on the node
  */
 public record Grant(
         Optional<StorageAccess> storage, Map<String, String> secrets, Optional<Sandboxes> sandboxes,
-        List<DatabaseAccess> databases, RunIdentity identity, Optional<OwnNetwork> network) {
+        List<DatabaseAccess> databases, RunIdentity identity, Optional<OwnNetwork> network, Optional<Containers> containers) {
 
     public static final Grant NONE = new Grant(Optional.empty(), Map.of(), Optional.empty(), List.of());
 
@@ -33,19 +36,25 @@ public record Grant(
     public Grant(
             Optional<StorageAccess> storage, Map<String, String> secrets, Optional<Sandboxes> sandboxes,
             List<DatabaseAccess> databases) {
-        this(storage, secrets, sandboxes, databases, RunIdentity.NONE, Optional.empty());
+        this(storage, secrets, sandboxes, databases, RunIdentity.NONE, Optional.empty(), Optional.empty());
     }
 
     public Grant with(List<DatabaseAccess> others) {
-        return new Grant(storage, secrets, sandboxes, others, identity, network);
+        return new Grant(storage, secrets, sandboxes, others, identity, network, containers);
     }
 
     public Grant with(RunIdentity other) {
-        return new Grant(storage, secrets, sandboxes, databases, other, network);
+        return new Grant(storage, secrets, sandboxes, databases, other, network, containers);
     }
 
     public Grant with(OwnNetwork own) {
-        return new Grant(storage, secrets, sandboxes, databases, identity, Optional.of(own));
+        return new Grant(storage, secrets, sandboxes, databases, identity, Optional.of(own), containers);
+    }
+
+    /** A container has the roots for its databases at another path than the node. */
+    public Grant with(Containers ofNode) {
+        List<DatabaseAccess> inside = databases.stream().map(one -> one.withRootsAt(ContainerFiles.TRUST.bundle())).toList();
+        return new Grant(storage, secrets, sandboxes, inside, identity, network, Optional.of(ofNode));
     }
 
     /** The secrets, and the passwords of the databases. */

@@ -4,11 +4,13 @@ import io.lazuli.host.RoleEnvironment;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeEvent;
 import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.container.ContainerHealth;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.process.RoleHost;
 import io.lazuli.host.program.ProgramFiles;
 import io.lazuli.host.program.RunVolumes;
 import io.lazuli.host.room.NodeResources;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -38,6 +40,11 @@ public interface CodeHost {
 
     /** Makes an end of code that has not stopped; nothing that follows matters. */
     void end(CodeSpec code);
+
+    /** The health check of the newest run, if that is an image which has one. */
+    default Optional<ContainerHealth> imageHealth() {
+        return Optional.empty();
+    }
 
     /** For how long the node has kept the newest run from running, for the sake of its volumes. */
     default long pausedNanos() {

@@ -9,6 +9,7 @@ import io.lazuli.host.StartFailure;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.Tenancy;
 import io.lazuli.host.code.Grant;
+import io.lazuli.host.container.Containers;
 import io.lazuli.host.identity.Pass;
 import io.lazuli.host.identity.RunIdentity;
 import io.lazuli.host.identity.TokenEndpoint;
@@ -32,12 +33,21 @@ import java.util.concurrent.TimeUnit;
 /** Does what must precede each start of code on a node. Methods return at once; stages fail with a {@link StartFailure}. */
 public record Grants(
         ProjectResources projectResources, Sandboxes sandboxes, NameFiles files, TokenEndpoint tokens, Executor blocking,
-        SandboxNetworks networks, StorageAccess storageOfNode) {
+        SandboxNetworks networks, StorageAccess storageOfNode, Containers containers) {
 
     private static final long TIMEOUT_SECONDS = 30;
 
     /** @param earlier of the same instance. With it the code also restarts while the store has no majority */
     public CompletionStage<Grant> prepare(InstanceSpec spec, Optional<Grant> earlier) {
+        if (!spec.options().hasImage()) {
+            return grant(spec, earlier);
+        }
+        // The layers come first, because keys and passwords may change during a long fetch.
+        return containers.fetch(spec.options().image()).thenCombine(networks.prepare(), (fetched, problem) -> spec)
+                .thenCompose(ready -> grant(ready, earlier)).thenApply(grant -> grant.with(containers));
+    }
+
+    private CompletionStage<Grant> grant(InstanceSpec spec, Optional<Grant> earlier) {
         return CompletableFuture.runAsync(() -> claim(spec), blocking).thenCompose(claimed -> sandboxesOf(spec)).thenCompose(
                 confined -> storageOf(spec, earlier.flatMap(Grant::storage)).thenCombine(
                         earlier.isPresent() ? CompletableFuture.completedStage(earlier.get().secrets()) : secretsOf(spec),
@@ -48,12 +58,13 @@ public record Grants(
     }
 
     /** Whether an earlier start has shown that this node lacks the sandbox or the network that the code needs. */
-    public boolean isKnownToLackIsolation(Tenancy tenancy) {
-        return !sandboxes.problem().isEmpty() || (tenancy.network() && !networks.problem().isEmpty());
+    public boolean isKnownToLackIsolation(InstanceSpec spec) {
+        String problem = spec.options().hasImage() ? containers.support().problem() : sandboxes.problem();
+        return !problem.isEmpty() || (spec.needsNetwork() && !networks.problem().isEmpty());
     }
 
     private CompletionStage<Grant> withNetwork(InstanceSpec spec, Grant grant) {
-        if (!spec.tenancy().network()) {
+        if (!spec.needsNetwork()) {
             if (!spec.options().network().equals(NetworkOptions.NONE)) {
                 throw new StartFailure(StartFailure.Kind.LASTING, "its ports need a project with its own network; run"
                         + " 'lazuli project set " + spec.tenancy().project() + " --network'");
@@ -114,7 +125,7 @@ public record Grants(
     }
 
     private CompletionStage<Optional<Sandboxes>> sandboxesOf(InstanceSpec spec) {
-        if (!spec.tenancy().sandbox() && !spec.tenancy().network()) {
+        if (!spec.needsSandbox() || spec.options().hasImage()) {
             return CompletableFuture.completedStage(Optional.empty());
         }
         if (spec.isolation() == Isolation.NODE) {

@@ -4,11 +4,13 @@ import io.lazuli.host.RoleEnvironment;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeEvent;
 import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.container.ContainerHealth;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.program.ProgramFiles;
 import io.lazuli.host.program.ProgramRun;
 import io.lazuli.host.program.RunVolumes;
 import io.lazuli.host.room.NodeResources;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -52,6 +54,11 @@ final class ProgramCodeHost implements CodeHost {
     @Override
     public void end(CodeSpec code) {
         running.kill();
+    }
+
+    @Override
+    public Optional<ContainerHealth> imageHealth() {
+        return running == null ? Optional.empty() : running.health();
     }
 
     @Override

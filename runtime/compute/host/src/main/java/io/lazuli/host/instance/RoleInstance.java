@@ -17,6 +17,7 @@ import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.code.Errors;
 import io.lazuli.host.code.Grant;
 import io.lazuli.host.code.RoleActorSupervisor;
+import io.lazuli.host.container.ContainerHealth;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.log.Mask;
@@ -33,6 +34,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -63,6 +65,8 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     private record Granted(long run, Grant grant) implements Command {}
 
     private record NotGranted(long run, StartFailure why) implements Command {}
+
+    private record FetchIsSlow(long run) implements Command {}
 
     private record KeyDue(long run) implements Command {}
 
@@ -100,12 +104,20 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     public record Surroundings(
             HostSettings settings, PackageCache packages, CodeRunner runner, InstanceLogs logs, Clock clock, RunAllocator places,
             StorageAccess storage, RunListener runs, Grants grants, RoleHostNames hostNames, ProgramFiles programFiles,
-            NodeResources room, ProgramVolumes volumes) {}
+            NodeResources room, ProgramVolumes volumes) {
+
+        /** An image needs its package only for the files that it mounts. */
+        public CompletionStage<RoleJars> packageOf(InstanceSpec spec) {
+            return spec.options().hasImage() && spec.options().image().files().isEmpty()
+                    ? CompletableFuture.completedStage(RoleJars.NONE) : packages.open(spec.packageDigest());
+        }
+    }
 
     private static final DispatcherSelector ROLE_DISPATCHER = DispatcherSelector.fromConfig("lazuli.host.role-dispatcher");
     private static final long NO_PID = 0;
     private static final long MAX_EXIT_MILLIS = 5_000;
     private static final Duration KEY_CHECK_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration SLOW_FETCH = Duration.ofSeconds(1);
 
     private final TimerScheduler<Command> timers;
     private final InstanceSpec spec;
@@ -226,6 +238,8 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
             case CodeHeard heard -> onCode(heard.event(), nowMillis);
             case Granted granted -> {
                 if (life.isCurrent(granted.run())) {
+                    timers.cancel(FetchIsSlow.class);
+                    life.failing(granted.run(), "", nowMillis);
                     grant = Optional.of(granted.grant());
                     openPackage(granted.run());
                 }
@@ -233,6 +247,10 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
             }
             case NotGranted refused -> ended(
                     refused.run(), refused.why().getMessage(), refused.why().kind() == StartFailure.Kind.LASTING, nowMillis);
+            case FetchIsSlow slow -> {
+                life.failing(slow.run(), "waiting for the layers of its image", nowMillis);
+                yield List.of();
+            }
             case KeyDue due -> {
                 Optional<StorageAccess> given = grant.orElseThrow().storage();
                 getContext().pipeToSelf(surroundings.grants().storageOf(spec, given),
@@ -258,6 +276,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                 yield List.of();
             }
             case CannotStart failed -> ended(failed.run(), failed.why(), false, nowMillis);
+            case StartTick tick when isInStartPeriod() -> List.of();
             case StartTick tick ->
                     judge(tick.run(), run -> pauses.spendTick(run.startTickMillis()) ? List.of() : run.startTick(), nowMillis);
             case CheckDue due -> {
@@ -348,10 +367,18 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
         return verdicts;
     }
 
+    /** The default start timeout begins after the start period of an image's health check. */
+    private boolean isInStartPeriod() {
+        return spec.options().startTimeoutMillis() == 0
+                && host.imageHealth().filter(ContainerHealth::isInStartPeriod).isPresent();
+    }
+
     private void check(CodeSpec running) {
+        String ofImage = host.imageHealth().map(ContainerHealth::problem).orElse("");
         PauseCredit duringCheck = new PauseCredit(host::pausedNanos);
         getContext().pipeToSelf(
-                HealthProbe.check(pid, running, healthCheck),
+                ofImage.isEmpty() ? HealthProbe.check(pid, running, healthCheck)
+                        : CompletableFuture.completedStage(HealthProbe.Result.failed(ofImage)),
                 (result, failure) -> new Checked(
                         running.run(), failure == null ? result : HealthProbe.Result.failed(Errors.describe(failure)),
                         duringCheck));
@@ -374,10 +401,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
         boolean finished = false;
         for (InstanceLife.Step step : steps) {
             switch (step) {
-                case InstanceLife.Step.StartCode start -> getContext().pipeToSelf(
-                        surroundings.grants().prepare(spec, grant),
-                        (granted, failure) -> failure == null ? new Granted(start.run(), granted)
-                                : new NotGranted(start.run(), StartFailure.of("the node cannot start it", failure)));
+                case InstanceLife.Step.StartCode start -> prepare(start.run());
                 case InstanceLife.Step.StopCode stop -> {
                     code.ifPresent(host::stop);
                     pauses = new PauseCredit(host::pausedNanos);
@@ -396,8 +420,16 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
         return finished;
     }
 
+    private void prepare(long run) {
+        if (spec.options().hasImage()) {
+            timers.startSingleTimer(FetchIsSlow.class, new FetchIsSlow(run), SLOW_FETCH);
+        }
+        getContext().pipeToSelf(surroundings.grants().prepare(spec, grant), (granted, failure) -> failure == null
+                ? new Granted(run, granted) : new NotGranted(run, StartFailure.of("the node cannot start it", failure)));
+    }
+
     private void openPackage(long run) {
-        getContext().pipeToSelf(surroundings.packages().open(spec.packageDigest()), (jars, failure) -> failure == null
+        getContext().pipeToSelf(surroundings.packageOf(spec), (jars, failure) -> failure == null
                 ? new PackageOpened(run, jars)
                 : new CannotStart(run, "the node cannot get the package: " + Errors.describe(Failures.cause(failure))));
     }

@@ -51,7 +51,10 @@ final class RunHealth {
         this.options = options;
         this.startTimeoutMillis = options.startTimeoutMillis() > 0 ? options.startTimeoutMillis() : settings.startTimeoutMillis();
         this.start = new Countdown(startTimeoutMillis);
-        if (options.command().isEmpty()) {
+        if (options.hasImage()) {
+            startProblem = "the program "
+                    + (kind == RoleKind.WEB ? "does not listen on its 'port' (" + options.image().webPort() + ")" : "has not begun");
+        } else if (options.command().isEmpty()) {
             startProblem = "its constructor or " + (kind == RoleKind.ACTOR ? "behavior" : "onStart") + " has not returned";
         } else {
             startProblem = "the program " + (kind == RoleKind.WEB ? "does not listen on $PORT (" + port + ")" : "has not begun");
@@ -80,7 +83,7 @@ final class RunHealth {
 
     /** The code has started. A web instance listens. */
     List<Verdict> codeReady() {
-        started = kind != RoleKind.WEB && !options.network().hasPorts();
+        started = kind != RoleKind.WEB && !options.network().hasPorts() && !options.hasImage();
         startProblem = "it has not answered its health check";
         return List.of(started ? new Verdict.Healthy() : new Verdict.Check(0));
     }

@@ -141,9 +141,9 @@ final class JobRunner extends AbstractBehavior<JobRunner.Command> {
                 running.get(run).tell(new RunSupervisor.Stop(RunResult.of(State.STOPPED, "")));
             } else if (order.isEmpty()) {
                 results.remove(run);
-            } else if (running.containsKey(run) && order.get().spec().tenancy().sandbox() && !run.spec().tenancy().sandbox()) {
+            } else if (running.containsKey(run) && order.get().spec().tenancy().sandbox() && !run.spec().needsSandbox()) {
                 running.get(run).tell(new RunSupervisor.Stop(lost("has stopped it, because it must run in a sandbox now")));
-            } else if (running.containsKey(run) && order.get().spec().tenancy().network() != run.spec().tenancy().network()) {
+            } else if (running.containsKey(run) && order.get().spec().needsNetwork() != run.spec().needsNetwork()) {
                 running.get(run).tell(new RunSupervisor.Stop(lost("has stopped it, because its project's network has changed")));
             }
         }

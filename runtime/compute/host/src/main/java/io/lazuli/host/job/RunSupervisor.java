@@ -89,7 +89,7 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
         this.spec = order.spec();
         this.node = node;
         this.finished = finished;
-        this.knownToLackSandbox = node.shared().grants().isKnownToLackIsolation(spec.tenancy());
+        this.knownToLackSandbox = node.shared().grants().isKnownToLackIsolation(spec);
         long ownMillis = spec.options().startTimeoutMillis();
         this.startTimeout = new Countdown(ownMillis > 0 ? ownMillis : node.shared().settings().health().startTimeoutMillis());
         prepare();
@@ -148,7 +148,7 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
     private Behavior<Command> fetch(Grant grant) {
         place = place.or(() -> Optional.of(node.shared().places().take(spec.asJob(), grant)));
         getContext().pipeToSelf(
-                node.shared().packages().open(spec.packageDigest())
+                node.shared().packageOf(spec)
                         .thenCombine(place.get(), (jars, taken) -> new Prepared(grant, jars, taken)),
                 (prepared, failure) -> failure == null ? prepared : new NotPrepared(new StartFailure(StartFailure.Kind.TEMPORARY,
                         "the node cannot get the package: " + Errors.describe(Failures.cause(failure)))));

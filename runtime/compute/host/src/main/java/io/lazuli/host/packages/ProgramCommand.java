@@ -10,8 +10,10 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The rules for a role's {@code command}: a program and its arguments. */
@@ -34,6 +36,12 @@ public final class ProgramCommand {
     private static final int MAX_FIRST_LINE_BYTES = 1_024;
 
     private ProgramCommand() {}
+
+    /** {@code $(NAME)} becomes the variable's value if there is one; {@code $$(NAME)} becomes {@code $(NAME)}. */
+    public static String expand(String word, Map<String, String> environment) {
+        return REFERENCE.matcher(word).replaceAll(found -> Matcher.quoteReplacement(
+                found.group(1).isEmpty() ? environment.getOrDefault(found.group(2), found.group()) : found.group().substring(1)));
+    }
 
     /** Whether the node's own JDK runs it. */
     public static boolean isJava(List<String> command) {

@@ -1,5 +1,7 @@
 package io.lazuli.host.program;
 
+import static io.lazuli.host.packages.ProgramCommand.expand;
+
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.StartFailure;
 import io.lazuli.host.code.CodeSpec;
@@ -16,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 
 /**
  * What a program is started with. Touches no files.
@@ -43,16 +44,9 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
     /** @param ofContainer the arguments that make {@code java} run a WAR; empty for other roles */
     static Launch of(CodeSpec code, String connectionString, Map<String, String> ofRun, Map<String, String> inherited,
             List<String> ofContainer) {
-        ProgramCommand.referenceTo(code.options().command(), code.grant().secrets().keySet()).ifPresent(key -> {
-            throw new StartFailure(StartFailure.Kind.LASTING, "$(" + key + ") would put a secret on its command line;"
-                    + " let it read the variable " + key);
-        });
+        refuseSecretsIn(code.options().command(), code);
         Map<String, String> environment = defaults(inherited);
-        if (code.options().identity().managed()) {
-            environment.keySet().removeAll(IdentityVariables.WITHHELD);
-            Optional.ofNullable(environment.get("SSL_CERT_FILE")).ifPresent(roots -> environment.putIfAbsent(GRPC_ROOTS, roots));
-        }
-        environment.putIfAbsent(ProgramVariables.WORKFLOWS, code.place().workflows().connectionString());
+        addDefaultsOfCloud(environment, code);
         environment.putAll(code.settings());
         environment.putAll(reserved(code, connectionString));
         environment.putAll(ofRun);
@@ -102,11 +96,26 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
         return variables;
     }
 
-    private static Map<String, String> reserved(CodeSpec code, String connectionString) {
+    static void refuseSecretsIn(List<String> words, CodeSpec code) {
+        ProgramCommand.referenceTo(words, code.grant().secrets().keySet()).ifPresent(key -> {
+            throw new StartFailure(StartFailure.Kind.LASTING, "$(" + key + ") would put a secret on its command line;"
+                    + " let it read the variable " + key);
+        });
+    }
+
+    static void addDefaultsOfCloud(Map<String, String> environment, CodeSpec code) {
+        if (code.options().identity().managed()) {
+            environment.keySet().removeAll(IdentityVariables.WITHHELD);
+            Optional.ofNullable(environment.get("SSL_CERT_FILE")).ifPresent(roots -> environment.putIfAbsent(GRPC_ROOTS, roots));
+        }
+        environment.putIfAbsent(ProgramVariables.WORKFLOWS, code.place().workflows().connectionString());
+    }
+
+    /** The reserved variables that images get too. */
+    static Map<String, String> ofCloud(CodeSpec code, String connectionString) {
         Map<String, String> variables = new TreeMap<>(Map.of(
                 ProgramVariables.INSTANCE_ID, code.instanceId(),
                 ProgramVariables.ROLES_URL, code.place().rolesUrl().toString(),
-                ProgramVariables.PACKAGE, code.jars().jar().toAbsolutePath().toString(),
                 ProgramVariables.MEMORY_MIB, Integer.toString(code.memoryMib())));
         if (!code.options().identity().managed()) {
             variables.put(ProgramVariables.STORAGE, connectionString);
@@ -115,6 +124,12 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
         if (code.options().hasSignIn()) {
             variables.put(IdentityVariables.SIGN_IN, code.options().identity().signIn().mode().name().toLowerCase(Locale.ROOT));
         }
+        return variables;
+    }
+
+    private static Map<String, String> reserved(CodeSpec code, String connectionString) {
+        Map<String, String> variables = ofCloud(code, connectionString);
+        variables.put(ProgramVariables.PACKAGE, code.jars().jar().toAbsolutePath().toString());
         if (ProgramCommand.needsFiles(code.options())) {
             variables.put(ProgramVariables.PACKAGE_DIR, code.place().workDirectory().toAbsolutePath().toString());
         }
@@ -123,12 +138,6 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
             ProgramVariables.HOSTS.forEach(name -> variables.put(name, code.place().host()));
         }
         return variables;
-    }
-
-    /** {@code $(NAME)} becomes the variable's value if there is one; {@code $$(NAME)} becomes {@code $(NAME)}. */
-    static String expand(String word, Map<String, String> environment) {
-        return ProgramCommand.REFERENCE.matcher(word).replaceAll(found -> Matcher.quoteReplacement(
-                found.group(1).isEmpty() ? environment.getOrDefault(found.group(2), found.group()) : found.group().substring(1)));
     }
 
     /**

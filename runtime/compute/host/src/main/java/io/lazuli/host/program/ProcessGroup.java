@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A program with the processes that it starts. They end with this JVM at the latest. For one thread; blocks. */
-final class ProcessGroup implements AutoCloseable {
+final class ProcessGroup implements Program.Processes, AutoCloseable {
 
     /** A service manager may send these to all processes of the node at once. */
     private static final String IGNORE_SIGNALS = "trap '' HUP INT TERM; ";
@@ -83,22 +83,24 @@ final class ProcessGroup implements AutoCloseable {
     }
 
     /** Of the program and of its process group. */
-    long pid() {
+    @Override
+    public long pid() {
         return program.pid();
     }
 
-    /** It ends with the program, and has its exit code. */
-    Process leader() {
+    @Override
+    public Process leader() {
         return leader;
     }
 
-    /** Standard output and standard error of all. */
-    InputStream output() {
+    @Override
+    public InputStream output() {
         return relay.getInputStream();
     }
 
     /** Starts a watcher unless one lives. */
-    void keepWatched() throws IOException {
+    @Override
+    public void keepWatched() throws IOException {
         if (watcher == null || !watcher.isAlive()) {
             ProcessBuilder builder = machine.shell("-c", IGNORE_SIGNALS + WATCH, "lazuli-watcher", Long.toString(pid()));
             // The end of bubblewrap's group is the end of all in the sandbox.
@@ -108,17 +110,20 @@ final class ProcessGroup implements AutoCloseable {
     }
 
     /** Without {@code /proc}: whether the leader lives or anybody can still write output. */
-    boolean isAlive() throws IOException {
+    @Override
+    public boolean isAlive() throws IOException {
         return leader.isAlive() || (machine.hasProc() ? !ProcFiles.membersOf(pid()).isEmpty() : relay.isAlive());
     }
 
-    void terminate() throws IOException {
+    @Override
+    public void terminate() throws IOException {
         keepWatched();
         send(watcher.getOutputStream(), "TERM\n");
     }
 
     /** Also kills descendants that have left the group. */
-    void kill() throws IOException {
+    @Override
+    public void kill() throws IOException {
         List<ProcessHandle> descendants = leader.isAlive() ? leader.descendants().toList() : List.of();
         keepWatched();
         send(watcher.getOutputStream(), "KILL\n");

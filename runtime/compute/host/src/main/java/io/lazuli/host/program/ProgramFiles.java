@@ -67,6 +67,11 @@ public final class ProgramFiles {
         return new RunFiles(directory, true, Optional.of(new Overlay(tree, directory, holdBeside(directory, "overlay"))));
     }
 
+    /** The package's files, which all runs share and none may change. Blocks. */
+    Path treeOf(CodeSpec code, BooleanSupplier cancelled) throws IOException, InvalidPackageException, InterruptedException {
+        return trees.open(code.jars().jar().toAbsolutePath(), cancelled);
+    }
+
     public WriteWatch writes() {
         return writes;
     }

@@ -1,5 +1,6 @@
 package io.lazuli.host.program;
 
+import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.program.ProcFiles.Listener;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,6 +34,10 @@ final class ProgramPort {
         this.ownNetwork = ownNetwork;
     }
 
+    static String takenByStranger(CodePlace place) {
+        return "another process listens on " + place.host() + " port " + place.port() + "; the next run gets another port";
+    }
+
     boolean isTaken() throws IOException {
         if (machine.hasProc()) {
             return !ownNetwork && !sockets().isEmpty();
@@ -45,7 +50,7 @@ final class ProgramPort {
         }
     }
 
-    Owner owner(ProcessGroup group) throws IOException {
+    Owner owner(Program.Processes group) throws IOException {
         if (!machine.hasProc()) {
             return isTaken() ? Owner.HIDDEN : Owner.NOBODY;
         }
@@ -68,7 +73,7 @@ final class ProgramPort {
     }
 
     /** The other addresses and ports on which the program listens, for people; none without {@code /proc}. */
-    List<String> elsewhere(ProcessGroup group) throws IOException {
+    List<String> elsewhere(Program.Processes group) throws IOException {
         if (!machine.hasProc()) {
             return List.of();
         }
@@ -92,7 +97,7 @@ final class ProgramPort {
         return listener.port() == port && (listener.address().isAnyLocalAddress() || listener.address().equals(address));
     }
 
-    private static OpenFiles openFiles(ProcessGroup group) throws IOException {
+    private static OpenFiles openFiles(Program.Processes group) throws IOException {
         Set<Long> members = ProcFiles.membersOf(group.pid());
         Set<Long> pids = new HashSet<>(members);
         group.leader().descendants().forEach(descendant -> pids.add(descendant.pid()));

@@ -145,8 +145,11 @@ public final class ProgramVolumes {
                         : !newMounts(old, spec).isEmpty() && (spec.volumeVersion().number() > 0 || !toTakeOver(old).isEmpty()));
     }
 
-    /** The volumes of the copy's assigned successor that start with the copy's files. */
+    /** The volumes of the copy's assigned successor that start with the copy's files. An image leaves none. */
     List<VolumeMount> toTakeOver(InstanceSpec old) {
+        if (old.options().hasImage()) {
+            return List.of();
+        }
         return assigned.stream().filter(next -> takeovers.directoryOf(next).equals(takeovers.directoryOf(old)))
                 .map(next -> newMounts(old, next)).filter(mounts -> !mounts.isEmpty()).findFirst().orElse(List.of());
     }

@@ -7,6 +7,7 @@ import io.lazuli.host.VolumeMount;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.code.Errors;
+import io.lazuli.host.container.ContainerFiles;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.room.ResourceConsumer;
 import io.lazuli.host.sandbox.Sandbox;
@@ -71,15 +72,38 @@ public final class RunVolumes {
         }
         waited.start();
         try {
-            while (!cancelled && node.hasPredecessor(this)) {
-                Thread.sleep(POLL_MILLIS);
-            }
-            if (cancelled) {
-                throw new InterruptedIOException("the start was cancelled");
-            }
+            awaitPredecessor();
             return spec.hasVolumes() ? mount(files, sandbox, log) : files;
         } finally {
             waited.stop();
+        }
+    }
+
+    /** Waits for the volumes, and mounts them in a container. {@link #release} gives them back. */
+    void attach(ContainerFiles files, InstanceLog log) throws IOException, InterruptedException {
+        if (!spec.hasVolumes() && !node.hasPredecessor(this)) {
+            return;
+        }
+        waited.start();
+        try {
+            awaitPredecessor();
+            if (spec.hasVolumes()) {
+                InstanceVolumes.Attachment acquired = acquire(files::seed, log);
+                for (VolumeMount mount : spec.options().volumes().mounts()) {
+                    files.mountVolume(mount, acquired.directoryOf(mount));
+                }
+            }
+        } finally {
+            waited.stop();
+        }
+    }
+
+    private void awaitPredecessor() throws IOException, InterruptedException {
+        while (!cancelled && node.hasPredecessor(this)) {
+            Thread.sleep(POLL_MILLIS);
+        }
+        if (cancelled) {
+            throw new InterruptedIOException("the start was cancelled");
         }
     }
 
@@ -88,11 +112,27 @@ public final class RunVolumes {
             throw new StartFailure(StartFailure.Kind.LASTING, "volumes need Linux");
         }
         mounts = Optional.of(new VolumeMounts(spec.options().volumes().mounts(), files, sandbox));
+        return mounts.get().mount(acquire((mount, directory) -> seed(mount, directory, files, log), log));
+    }
+
+    private void seed(VolumeMount mount, Path directory, RunFiles files, InstanceLog log) throws IOException {
+        boolean taken = node.takeovers().seed(spec, mount, directory, () -> cancelled);
+        if (taken) {
+            log.write("INFO", "volume '" + mount.name() + "' has taken over '" + mount.path() + "' from the previous run");
+        } else if (mount.isInPackage() && Files.isDirectory(files.find(mount.path()))) {
+            SeedCopy.copy(files.content(), Optional.empty(), mount.path(), directory, () -> cancelled);
+        }
+        if (taken || node.takeovers().hasNothingAt(spec, mount)) {
+            node.takeovers().noteSeeded(spec, mount);
+        }
+    }
+
+    private InstanceVolumes.Attachment acquire(Seeder seeder, InstanceLog log) throws IOException, InterruptedException {
         mark = Optional.of(node.takeMark());
         writer = Optional.of(new RunWriter(mark.get(), RunWriter.MAX_PAUSE));
         try {
             node.endOrphans();
-            attachment = Optional.of(node.attach(this, new User(files, log)));
+            attachment = Optional.of(node.attach(this, new User(seeder)));
         } catch (IOException e) {
             throw StartFailure.of("its volumes are not available", e);
         }
@@ -100,7 +140,7 @@ public final class RunVolumes {
         if (isInstance()) {
             node.takeovers().finish(spec, log);
         }
-        return mounts.get().mount(attachment.get());
+        return attachment.get();
     }
 
     Map<String, String> variables() {
@@ -125,8 +165,8 @@ public final class RunVolumes {
         return mounts.flatMap(VolumeMounts::problem);
     }
 
-    /** Ends what is left of the run, gives its volumes back, and keeps its files if a new volume takes them over. */
-    void detach(RunFiles files, Optional<Sandbox> sandbox, InstanceLog log) throws IOException, InterruptedException {
+    /** Ends what is left of the run, and gives its volumes back. */
+    void release() throws IOException, InterruptedException {
         try {
             if (writer.isPresent()) {
                 writer.get().end();
@@ -134,6 +174,11 @@ public final class RunVolumes {
         } finally {
             attachment.ifPresent(InstanceVolumes.Attachment::close);
         }
+    }
+
+    /** As {@link #release}, and keeps the run's files if a new volume takes them over. */
+    void detach(RunFiles files, Optional<Sandbox> sandbox, InstanceLog log) throws IOException, InterruptedException {
+        release();
         List<VolumeMount> heirs = toTakeOver();
         if (heirs.isEmpty()) {
             return;
@@ -182,26 +227,24 @@ public final class RunVolumes {
         return closed;
     }
 
+    private interface Seeder {
+        void seed(VolumeMount mount, Path directory) throws IOException;
+    }
+
     private final class User implements InstanceVolumes.User {
 
-        private final RunFiles files;
-        private final InstanceLog log;
+        private final Seeder seeder;
 
-        User(RunFiles files, InstanceLog log) {
-            this.files = files;
-            this.log = log;
+        User(Seeder seeder) {
+            this.seeder = seeder;
         }
 
         @Override
         public void seed(VolumeMount mount, Path directory) throws IOException {
-            boolean taken = node.takeovers().seed(spec, mount, directory, this::isCancelled);
-            if (taken) {
-                log.write("INFO", "volume '" + mount.name() + "' has taken over '" + mount.path() + "' from the previous run");
-            } else if (mount.isInPackage() && Files.isDirectory(files.find(mount.path()))) {
-                SeedCopy.copy(files.content(), Optional.empty(), mount.path(), directory, this::isCancelled);
-            }
-            if (taken || node.takeovers().hasNothingAt(spec, mount)) {
-                node.takeovers().noteSeeded(spec, mount);
+            try {
+                seeder.seed(mount, directory);
+            } catch (StartFailure e) {
+                throw new IOException(e.getMessage(), e);
             }
         }
 

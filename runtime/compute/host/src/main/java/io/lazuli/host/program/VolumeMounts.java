@@ -111,9 +111,13 @@ final class VolumeMounts {
         return new RunFiles(files.directory(), files.folder(), files.overlay().map(overlay -> overlay.with(binds)), seen);
     }
 
+    static String variableOf(VolumeMount mount) {
+        return "LAZULI_VOLUME_" + mount.name().toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+
     Map<String, String> variables() {
         return points.keySet().stream().collect(Collectors.toMap(
-                mount -> "LAZULI_VOLUME_" + mount.name().toUpperCase(Locale.ROOT).replace('-', '_'),
+                VolumeMounts::variableOf,
                 mount -> mount.isInPackage() ? files.directory() + "/" + mount.path() : outsidePackage(mount).toString()));
     }
 

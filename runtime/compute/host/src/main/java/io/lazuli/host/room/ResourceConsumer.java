@@ -8,6 +8,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,6 +83,17 @@ public final class ResourceConsumer implements AutoCloseable {
             problems = refused;
         }
         nodeResources.add(this);
+    }
+
+    /** For code whose process has started only after {@link #enter}. */
+    public void reportAs(long pid) {
+        codePid = pid;
+    }
+
+    /** The directories of its groups, by the names of their controllers. */
+    public synchronized Map<String, Path> cgroups() {
+        return groups.entrySet().stream()
+                .collect(Collectors.toMap(group -> group.getKey().word(), group -> group.getValue().directory()));
     }
 
     /** The file {@code cgroup.freeze} of its group, if it has one with cgroup v2. */

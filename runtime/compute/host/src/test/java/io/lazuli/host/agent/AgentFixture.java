@@ -19,6 +19,7 @@ import io.lazuli.host.ProjectResources;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.disk.DiskNeeds;
+import io.lazuli.host.image.ImageSource;
 import io.lazuli.host.link.NodeServices;
 import io.lazuli.host.network.SandboxNetworks;
 import io.lazuli.host.volume.InstanceVolumes;
@@ -86,6 +87,14 @@ abstract class AgentFixture {
         return InstanceVolumes.NONE;
     }
 
+    SandboxNetworks networks() {
+        return SandboxNetworks.NONE;
+    }
+
+    Optional<ImageSource> images() {
+        return Optional.empty();
+    }
+
     NodeServices services() {
         return NodeServices.NONE;
     }
@@ -110,7 +119,7 @@ abstract class AgentFixture {
                     "connection string", List.of(URI.create("http://127.0.0.1:1/account")), "account",
                     Base64.getEncoder().encodeToString(new byte[32])),
             new RoleNetwork("127.0.0.1", URI.create("http://127.0.0.1:1")), services(), spec -> () -> { }, disk(),
-            projectResources(), SandboxNetworks.NONE, volumes()));
+            projectResources(), networks(), volumes(), images()));
     }
 
     @AfterEach

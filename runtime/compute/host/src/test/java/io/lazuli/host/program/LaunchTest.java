@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ class LaunchTest {
 
     @Test
     void onlyReferencesToVariablesAreExpandedAndOnlyOnce() {
-        assertEquals("$(b.c):\\ $(A) $(date) $A $$ $(", Launch.expand(
+        assertEquals("$(b.c):\\ $(A) $(date) $A $$ $(", ProgramCommand.expand(
                 "$(A):$(b.c) $$(A) $(date) $A $$ $(", Map.of("A", "$(b.c)", "b.c", "\\")));
     }
 

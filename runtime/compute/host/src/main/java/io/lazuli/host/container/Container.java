@@ -1,0 +1,137 @@
+package io.lazuli.host.container;
+
+import static io.lazuli.host.container.ContainerShell.quote;
+
+import io.lazuli.host.ImageOptions;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.OomScore;
+import io.lazuli.host.StartFailure;
+import io.lazuli.host.WorkDirectories;
+import io.lazuli.host.ids.IdSpace;
+import io.lazuli.host.image.UnpackedImage;
+import io.lazuli.host.network.NetworkNamespace;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The processes of one run of an image. They end with the platform thread that has made it. It is for that thread and blocks,
+ * unless a method says otherwise.
+ */
+public final class Container implements AutoCloseable {
+
+    /** With {@code --rootless} it goes on when it cannot make a cgroup. */
+    private static final String RUNC = "runc --root " + ContainerFiles.STAGE + "/state --rootless true ";
+    private static final long POLL_MILLIS = 4;
+    private static final int MAX_OUTPUT_BYTES = 64 << 10;
+
+    private final ContainerShell shell;
+    private final Path directory;
+    private final String id = "lazuli-" + UUID.randomUUID();
+    private ContainerFiles files;
+    private RuntimeConfig config;
+    /** Empty before the start, and if it has ended at once. */
+    private Optional<ProcessHandle> program = Optional.empty();
+    private Optional<StopSignal> stop = Optional.empty();
+
+    /** @param directory the run's; it is empty */
+    public Container(NetworkNamespace network, Path directory) throws IOException {
+        this.shell = new ContainerShell(network.imagePrefix());
+        this.directory = directory;
+        network.lost().thenRun(this::kill);
+    }
+
+    /** The first step. */
+    public ContainerFiles mount(UnpackedImage image, InstanceKey key, ImageOptions options, String resolverConfiguration)
+            throws IOException {
+        files = new ContainerFiles(shell, directory, image, key, options, resolverConfiguration);
+        return files;
+    }
+
+    /** Whether it runs as root although it shall not, because the node has no subordinate ids. */
+    public boolean lacksItsUser() {
+        return !IdSpace.get().hasSubordinateIds() && files.user().uid() != 0;
+    }
+
+    /**
+     * Returns when the program runs. Its configuration has secrets, so runc reads it from a pipe.
+     *
+     * @param firstLine a command whose effect all processes inherit, or none
+     * @param cgroups which the leader and its descendants have joined, by the names of their controllers
+     */
+    public void start(ImageLaunch launch, String firstLine, Map<String, Path> cgroups) throws IOException, InterruptedException {
+        config = new RuntimeConfig(launch, files.user(), IdSpace.get().hasSubordinateIds());
+        files.mountCgroups(cgroups);
+        OomScore.raise(shell.handle());
+        shell.run("runc cannot be started", firstLine + "ln -s /proc/self/fd/0 config.json");
+        Path started = directory.resolve("pid");
+        shell.runLast("printf %s " + quote(config.container(ContainerFiles.ROOT, files.hostname(), files.binds())) + " | "
+                + RUNC + "run --no-new-keyring --pid-file " + quote(started) + " " + id + " 2>&1");
+        while (!Files.exists(started)) {
+            if (leader().waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS) && !Files.exists(started)) {
+                throw new StartFailure(StartFailure.Kind.LASTING, ContainerErrors.ofStart(
+                        new String(leader().getInputStream().readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.UTF_8)));
+            }
+        }
+        // The pid in the file is that of the shell's namespace.
+        program = shell.handle().descendants().filter(process -> ProcessStatus.of(process).isInit()).findAny();
+    }
+
+    /** It ends with the program, and has its output and its exit code. */
+    public Process leader() {
+        return shell.leader();
+    }
+
+    /** That of the program while there is one, else of the leader. */
+    public long pid() {
+        return program.map(ProcessHandle::pid).orElse(leader().pid());
+    }
+
+    /** Runs the health check once, and returns the end of its output with a last line of its exit code. For one other thread. */
+    String runCheck() throws IOException {
+        return shell.run("it was ended", "{ printf %s " + quote(config.healthCheck()) + " | " + RUNC
+                + "exec --process /proc/self/fd/0 " + id + "; printf '\\n%s' $?; } 2>&1 | tail -c " + MAX_OUTPUT_BYTES);
+    }
+
+    /** Makes {@link #runCheck} fail. Any thread. */
+    void killCheck() {
+        program.flatMap(ProcessHandle::parent).ifPresent(runc -> shell.handle().children().filter(child -> !child.equals(runc))
+                .findAny().ifPresentOrElse(
+                        checker -> checker.descendants().forEach(ProcessHandle::destroyForcibly), this::kill));
+    }
+
+    /** Begins the orderly stop, which {@link #keepStopping} continues. */
+    public void terminate() throws IOException {
+        stop = program.map(process -> new StopSignal(config.launch().stopSignal(), process));
+        keepStopping();
+    }
+
+    /** To be called at intervals. */
+    public void keepStopping() throws IOException {
+        if (stop.isPresent() && stop.get().advance()) {
+            // runc lives on to pass the last output.
+            program.ifPresent(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    /** Any thread; it does not wait. */
+    public void kill() {
+        shell.kill();
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            shell.close();
+        } catch (IOException e) {
+            // Its files stay until the node's next start, because they may still change.
+            WorkDirectories.hold(directory);
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package io.lazuli.host.container;
+
+import static io.lazuli.host.container.ContainerShell.quote;
+
+import io.lazuli.host.ImageOptions;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.StartFailure;
+import io.lazuli.host.VolumeMount;
+import io.lazuli.host.ids.IdSpace;
+import io.lazuli.host.image.UnpackedImage;
+import io.lazuli.net.client.TrustFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Mounts the files of one container. The mounts exist only in the namespace of its shell. For one thread; blocks. */
+public final class ContainerFiles {
+
+    /** As a container sees them. */
+    public static final TrustFiles TRUST = new TrustFiles(Path.of("/.lazuli/trust"));
+    /**
+     * Gets a private tmpfs, and is the shell's working directory. The image's ids cannot enter the data directory, so all is
+     * mounted here first. Every machine has this path, and keeps no data or programs below it.
+     */
+    static final String STAGE = "/dev/pts";
+    static final String ROOT = STAGE + "/root";
+
+    private static final String IMAGE_ROOTS = "/etc/ssl/certs/ca-certificates.crt";
+    private static final String CGROUPS = "/sys/fs/cgroup";
+    private static final int MAX_HOSTNAME_CHARS = 63;
+
+    private final ContainerShell shell;
+    private final ImageRoot root;
+    private final Path directory;
+    private final IdSpace ids = IdSpace.get();
+    private final ImageUser user;
+    private final String hostname;
+    private final Map<String, String> binds = new HashMap<>();
+    private int staged;
+
+    /** @param directory the run's; it is empty */
+    ContainerFiles(ContainerShell shell, Path directory, UnpackedImage image, InstanceKey key, ImageOptions options,
+            String resolverConfiguration) throws IOException {
+        this.shell = shell;
+        this.root = new ImageRoot(shell, ROOT);
+        this.directory = directory;
+        String name = key.role() + "-" + key.index();
+        this.hostname = name.substring(Math.max(0, name.length() - MAX_HOSTNAME_CHARS));
+        String ownNames = Stream.concat(Stream.of("localhost", hostname, key.role()), options.aliases().stream())
+                .map(own -> "127.0.0.1\t" + own + "\n").collect(Collectors.joining());
+        shell.run("its files cannot be prepared",
+                "mount -n -t tmpfs -o mode=755,size=16m,nosuid,nodev stage " + STAGE, "cd " + STAGE,
+                "mkdir root sys " + quote(upper()) + " " + quote(directory.resolve("work")),
+                write("hosts", ownNames + "::1\tip6-localhost ip6-loopback\n"), write("hostname", hostname + "\n"),
+                write("resolv.conf", resolverConfiguration), "chown " + owner(0, 0) + " hosts hostname resolv.conf " + quote(upper()),
+                // The kernel refuses a sysfs if parts of the node's own are hidden. Most programs do without it.
+                "{ mount -n -t sysfs -o ro,nosuid,nodev,noexec sysfs sys || mkdir -p ." + CGROUPS + "; }");
+        binds.put("/sys", STAGE + "/sys");
+        mountLayers(image.layers());
+        this.user = ImageUser.of(ImageLaunch.firstGiven(options.process().user(), image.config().user()),
+                root.read("/etc/passwd"), root.read("/etc/group"));
+    }
+
+    private String write(String name, String text) {
+        binds.put("/etc/" + name, STAGE + "/" + name);
+        return "printf %s " + quote(text) + " >" + name;
+    }
+
+    /**
+     * The options have no full paths, so they need no escapes and fit into a page. Only the older system call takes so long an
+     * option. Without {@code volatile} the end of a run would sync the whole disk.
+     */
+    private void mountLayers(List<Path> layers) throws IOException {
+        String lower = layers.reversed().stream().map(layer -> layer.getFileName().toString()).collect(Collectors.joining(":"));
+        shell.run("its layers cannot be mounted; that needs Linux 5.11, and a data directory on a file system such as ext4 or XFS",
+                "cd " + quote(layers.getFirst().getParent()),
+                "LIBMOUNT_FORCE_MOUNT2=always mount -n -t overlay -o userxattr,volatile,lowerdir=" + quote(lower)
+                        + ",upperdir=/proc/self/fd/3/upper,workdir=/proc/self/fd/3/work overlay " + ROOT + " 3<" + quote(directory),
+                "cd " + STAGE);
+    }
+
+    /** It has what the container writes outside of volumes. */
+    public Path upper() {
+        return directory.resolve("upper");
+    }
+
+    /** The variables that describe the container. */
+    public Map<String, String> variables() {
+        return Map.of("HOSTNAME", hostname, "HOME", user.home());
+    }
+
+    /** Shows a copy of the node's roots as {@link #TRUST}, with the image's own in the bundle. */
+    public void trust(TrustFiles ofNode) throws IOException {
+        shell.run("the cloud's certificates cannot be copied", "cp -RL " + quote(ofNode.directory().toAbsolutePath()) + " trust",
+                "chmod -R a+rX trust", root.print(IMAGE_ROOTS) + " >>trust/" + TRUST.bundle().getFileName());
+        binds.put(TRUST.directory().toString(), STAGE + "/trust");
+    }
+
+    /** Shows a file or directory of an unpacked package, whose links stay inside it, to all users. */
+    public void mountReadOnly(String path, Path tree, String inPackage) throws IOException {
+        String source = quote(tree.toAbsolutePath() + "/" + inPackage);
+        String point = stage(path);
+        shell.run("'" + inPackage + "' of the package cannot be mounted",
+                "if [ -d " + source + " ]; then chmod -R a+rX " + source + " && mkdir " + point + "; else true >" + point + "; fi",
+                "mount -n --bind " + source + " " + point, "mount -n -o remount,bind,ro " + point);
+    }
+
+    /** Fills the empty directory of a new volume with what the image has at its path. */
+    public void seed(VolumeMount mount, Path volume) throws IOException {
+        String source = quote(ROOT + mountPoint(mount.path()));
+        String target = quote(volume.toAbsolutePath());
+        shell.run("volume '" + mount.name() + "' cannot be filled from the image",
+                "if [ -d " + source + " ]; then cp -a " + source + "/. " + target + "; elif [ -e " + source + " ];"
+                        + " then echo 'the image has a file at its path'; false; else chmod 755 " + target + "; fi");
+    }
+
+    /** What the node's user owns there becomes the image user's. */
+    public void mountVolume(VolumeMount mount, Path volume) throws IOException {
+        String point = stage(mount.path());
+        shell.run("volume '" + mount.name() + "' cannot be mounted", "mkdir " + point,
+                "mount -n --bind " + quote(volume.toAbsolutePath()) + " " + point,
+                ids.hasSubordinateIds() ? "chown -hRP --from=+0 " + owner(user.uid(), user.gid()) + " " + point : ":");
+    }
+
+    /**
+     * Makes all cgroups read-only, or runc would move the program out of its own. It shows these, because runtimes such as Java
+     * size themselves by their limits.
+     *
+     * @param groups by the names of their controllers
+     */
+    void mountCgroups(Map<String, Path> groups) throws IOException {
+        shell.run("the cgroups cannot be protected", "(while read -r source point type options rest; do case $type,$options in"
+                + " cgroup,rw*|cgroup2,rw*) mount -n -o remount,bind,ro \"$point\" || exit;; esac; done </proc/self/mounts)");
+        for (Map.Entry<String, Path> group : groups.entrySet()) {
+            if (Files.exists(group.getValue().resolve("cgroup.controllers"))) {
+                binds.put(CGROUPS, stageGroup("unified", group.getValue()));
+                return;
+            }
+        }
+        for (Map.Entry<String, Path> group : groups.entrySet()) {
+            shell.run("its cgroup cannot be mounted", "mkdir -p cgroup/" + group.getKey());
+            binds.put(CGROUPS, STAGE + "/cgroup");
+            binds.put(CGROUPS + "/" + group.getKey(), stageGroup(group.getKey(), group.getValue()));
+        }
+    }
+
+    /** The node's umask may have closed the group to other users. The bind is read-only like its source. */
+    private String stageGroup(String name, Path group) throws IOException {
+        Files.setPosixFilePermissions(group, PosixFilePermissions.fromString("rwxr-xr-x"));
+        shell.run("its cgroup cannot be mounted", "mkdir " + name, "mount -n --bind " + quote(group) + " " + name);
+        return STAGE + "/" + name;
+    }
+
+    private String stage(String path) throws IOException {
+        String point = STAGE + "/" + staged++;
+        String replaced = binds.put(mountPoint(path), point);
+        if (replaced != null && replaced.matches(STAGE + "/[0-9]+")) {
+            throw refusal(path, "another mount leads to the same place");
+        }
+        return point;
+    }
+
+    private String mountPoint(String path) throws IOException {
+        String resolved = root.resolve(absolute(path));
+        if (resolved.matches("(?s)|/dev|/(proc|sys)(/.*)?")) {
+            throw refusal(path, "it leads to /, /dev, /proc or /sys");
+        }
+        return resolved;
+    }
+
+    /** Replaces a leading {@code ~} by the user's home. */
+    public String absolute(String path) {
+        return path.startsWith("~/") ? user.home() + path.substring(1) : path;
+    }
+
+    private static StartFailure refusal(String path, String why) {
+        return new StartFailure(
+                StartFailure.Kind.LASTING, "nothing can be mounted at '" + ContainerShell.printable(path) + "': " + why);
+    }
+
+    /** The plus marks a number. */
+    private String owner(int uid, int gid) {
+        return "+" + ids.inside(uid) + ":+" + ids.inside(gid);
+    }
+
+    ImageUser user() {
+        return user;
+    }
+
+    String hostname() {
+        return hostname;
+    }
+
+    Map<String, String> binds() {
+        return binds;
+    }
+}

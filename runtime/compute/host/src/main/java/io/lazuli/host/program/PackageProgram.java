@@ -1,0 +1,138 @@
+package io.lazuli.host.program;
+
+import ch.qos.logback.core.Context;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.identity.RunIdentity;
+import io.lazuli.host.log.InstanceLog;
+import io.lazuli.host.packages.InvalidPackageException;
+import io.lazuli.host.packages.JavaOptions;
+import io.lazuli.host.packages.ProgramCommand;
+import io.lazuli.host.packages.ServletContainer;
+import io.lazuli.host.room.ResourceConsumer;
+import io.lazuli.host.sandbox.Sandbox;
+import io.lazuli.host.unsaved.WriteWatch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Starts a role's command among the files of its package, in a {@link ProcessGroup}. */
+final class PackageProgram implements Program {
+
+    private final Context run;
+    private final CodeSpec code;
+    private final RunVolumes volumes;
+    private final InstanceLog log;
+    private final Machine machine;
+    private final ProgramPort port;
+
+    PackageProgram(Context run, Machine machine) {
+        this.run = run;
+        this.code = run.code();
+        this.volumes = run.volumes();
+        this.log = run.log();
+        this.machine = machine;
+        this.port = new ProgramPort(machine, code.place().host(), code.place().port(), code.grant().network().isPresent());
+    }
+
+    @Override
+    public String run(Supervisor supervisor) throws IOException, InvalidPackageException, InterruptedException {
+        try (RunFiles files = provideFiles(); RunIdentity.Admission admission = code.grant().identity().admit();
+                Sandbox sandbox = code.openSandbox(admission)) {
+            return runIn(admission, files, Optional.ofNullable(sandbox), supervisor);
+        }
+    }
+
+    private String runIn(RunIdentity.Admission admission, RunFiles unpacked, Optional<Sandbox> sandbox, Supervisor supervisor)
+            throws IOException, InterruptedException {
+        Optional<ServletContainer> container = !code.options().web().runsWar() ? Optional.empty()
+                : Optional.of(ServletContainer.of(code.key(), code.options().web(), code.jars().jar(),
+                        code.place().workDirectory(), code.stopTimeoutMillis()));
+        if (sandbox.isPresent()) {
+            furnish(sandbox.get(), unpacked, container);
+        }
+        try {
+            RunFiles files = volumes.attach(unpacked, sandbox, log);
+            Map<String, String> variables = new HashMap<>(admission.variables());
+            variables.putAll(volumes.variables());
+            Launch launch = Launch.of(code, run.storage().connectionString(), variables, sandbox.isPresent()
+                    ? sandbox.get().environment(run.environment(), System.getenv())
+                    : run.environment().ofProgram(System.getenv()),
+                    container.map(ServletContainer::arguments).orElse(List.of()));
+            String script = prepare(launch, files, sandbox);
+            if (code.kind() == RoleKind.WEB && port.isTaken()) {
+                return ProgramPort.takenByStranger(code.place());
+            }
+            return run.stopping().getAsBoolean() ? "" : execute(script, files, sandbox, supervisor);
+        } finally {
+            volumes.detach(unpacked, sandbox, log);
+        }
+    }
+
+    private void furnish(Sandbox sandbox, RunFiles files, Optional<ServletContainer> container) throws IOException {
+        sandbox.serve(code.place().port());
+        sandbox.write(files.directory());
+        sandbox.read(code.jars().jar());
+        if (container.isPresent()) {
+            sandbox.read(container.get().libraries());
+        }
+    }
+
+    private RunFiles provideFiles() throws IOException, InvalidPackageException, InterruptedException {
+        Path directory = code.place().makeWorkDirectory().toAbsolutePath();
+        return ProgramCommand.needsFiles(code.options())
+                ? run.files().provide(code, directory, machine, run.stopping()) : RunFiles.none(directory);
+    }
+
+    /** Returns the script that starts the program in its working directory. */
+    private String prepare(Launch launch, RunFiles files, Optional<Sandbox> sandbox) throws IOException {
+        if (ProgramCommand.isJava(code.options().command())) {
+            Files.createDirectories(files.directory().resolve(Launch.JAVA_TEMPORARY_DIRECTORY));
+        }
+        if (Files.isDirectory(files.find(ProgramCommand.TOOLS))) {
+            // PATH cannot hold a colon. For packages other than folders the machine's program of the same name goes first.
+            Path top = files.directory().toString().contains(":") ? Path.of(".") : files.directory();
+            launch = launch.withOnPath(top.resolve(ProgramCommand.TOOLS), files.folder());
+        }
+        // A deploy cannot read secrets, and so has not warned of these.
+        JavaOptions.warnings(code.key().role(), code.options(), code.memoryMib(), code.grant().secrets())
+                .forEach(warning -> log.write("WARNING", warning));
+        String executable = Executables.locate(launch.program(), files, launch.environment().get("PATH"),
+                file -> sandbox.isEmpty() || files.has(file) || sandbox.get().shows(file));
+        return launch.script(executable, !code.grant().secretValues().isEmpty());
+    }
+
+    private String execute(String script, RunFiles files, Optional<Sandbox> sandbox, Supervisor supervisor)
+            throws IOException, InterruptedException {
+        WriteWatch.Run watched = run.files().writes().watch(code, sandbox.map(Sandbox::home));
+        try (watched; ResourceConsumer consumer = run.resources().admit(code.key(), code.options().sizing().resources());
+                ProcessGroup group = new ProcessGroup(machine, files.directory(), sandbox, files.overlay())) {
+            try {
+                group.run((root, shell) -> {
+                    consumer.enter(root, shell);
+                    return volumes.enter(root.pid(), consumer) + script;
+                });
+            } catch (IOException e) {
+                files.overlay().ifPresent(any -> run.files().doubtOverlays());
+                throw e;
+            }
+            return supervisor.supervise(group, consumer);
+        }
+    }
+
+    @Override
+    public ProgramPort.Owner portOwner(Processes processes) throws IOException {
+        return port.owner(processes);
+    }
+
+    @Override
+    public Optional<String> portHint(Processes processes) throws IOException {
+        List<String> others = port.elsewhere(processes);
+        return others.isEmpty() ? Optional.empty() : Optional.of("the program listens on " + String.join(", ", others)
+                + "; it is Ready only when it listens on " + port + ", see the variables HOST and PORT");
+    }
+}
