@@ -51,8 +51,9 @@ public record ImageOptions(
                 "", "", manifests, webPort, process, health, files, anyPort, aliases, dependsOn, startsAfter, filesDigest);
     }
 
-    public ImageOptions onlyNames() {
-        return of(reference, digest, Map.of(), 0);
+    /** What lists show of it. */
+    public ImageOptions summary() {
+        return of(reference, digest, Map.of(), webPort);
     }
 
     public boolean hasDependencies() {

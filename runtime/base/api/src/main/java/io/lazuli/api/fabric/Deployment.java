@@ -74,6 +74,9 @@ public record Deployment(
         }
     }
 
-    /** @param digest to which the reference was resolved when the version was deployed */
-    public record Image(String reference, String digest) {}
+    /**
+     * @param digest to which the reference was resolved when the version was deployed
+     * @param port on which a web role listens inside; null for other kinds, and in a history
+     */
+    public record Image(String reference, String digest, @Omittable Integer port) {}
 }

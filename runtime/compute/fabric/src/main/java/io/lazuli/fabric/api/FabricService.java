@@ -226,7 +226,7 @@ public interface FabricService {
      * @param scaling empty if it has no scale rule
      * @param blobs empty unless it takes the changes of blobs
      * @param exposure its ports, and who reaches it
-     * @param image only its reference and digest
+     * @param image only its {@link ImageOptions#summary}
      */
     record RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs,
             Optional<RoleScaling> scaling, Optional<BlobFeed> blobs, Exposure exposure, List<VolumeMount> volumes,

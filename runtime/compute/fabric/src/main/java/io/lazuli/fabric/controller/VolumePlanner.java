@@ -106,13 +106,20 @@ final class VolumePlanner {
         if (!homes.isKnown() && node == null) {
             keepWaiting(spec, UNREAD);
         } else if (homes.of(spec).stream().anyMatch(Entry::hasContent)) {
-            if (node != null && !answers(node)) {
+            if (node != null && (!answers(node) || lacksIdsThatOthersHave(spec, node))) {
                 current.remove(spec.key());
             }
             storedTarget(spec).ifPresent(target -> pin(spec, target));
         } else if (node != null && (!homes.isKnown() || takesFilesOver(spec))) {
             pin(spec, node);
         }
+    }
+
+    /** Such a node refuses a snapshot with owners. It may have got the instance before that was known. */
+    private boolean lacksIdsThatOthersHave(InstanceSpec spec, NodeId node) {
+        NodeNeeds needs = NodeNeeds.of(spec);
+        return needs.isLastResort(nodes.get(node).images()) && nodes.values().stream().anyMatch(other ->
+                other.presence() == Presence.AVAILABLE && other.images().hasSubordinateIds() && other.suits(needs));
     }
 
     private boolean takesFilesOver(InstanceSpec spec) {

@@ -29,7 +29,7 @@ public final class DeploymentInfos {
                     AutoCounts.scaling(state, role.name()),
                     feeds.stream().filter(feed -> feed.role().equals(role.name())).findAny(),
                     Exposure.of(state.tenancy(), role.kind(), role.options()), role.ownVolumes(),
-                    role.options().image().onlyNames());
+                    role.options().image().summary());
         }).toList();
         return new DeploymentInfo(
                 state.name(), state.packageDigest(), state.createdAtMillis(), state.phase() == Phase.REMOVING, roles,

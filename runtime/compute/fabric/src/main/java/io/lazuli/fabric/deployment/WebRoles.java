@@ -55,8 +55,7 @@ public final class WebRoles {
 
     /** The dependencies of a migration start before it, and may look up any new role at their start. */
     private static List<WebRoleInfo> namedEarly(Version next, List<WebRoleInfo> current, List<WebRoleInfo> target) {
-        boolean hasDependencies = next.roles().stream().map(role -> role.options().image())
-                .anyMatch(options -> !options.dependsOn().isEmpty() || !options.startsAfter().isEmpty());
+        boolean hasDependencies = next.roles().stream().anyMatch(role -> role.options().image().hasDependencies());
         return target.stream().filter(role -> hasDependencies || role.exposure().anyPort())
                 .filter(role -> current.stream().noneMatch(old -> old.role().equals(role.role()))).toList();
     }

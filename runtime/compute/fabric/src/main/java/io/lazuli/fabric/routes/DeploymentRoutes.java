@@ -165,7 +165,7 @@ public record DeploymentRoutes(
     }
 
     static Deployment.Image image(ImageOptions image) {
-        return new Deployment.Image(image.reference(), image.digest());
+        return new Deployment.Image(image.reference(), image.digest(), image.webPort() == 0 ? null : image.webPort());
     }
 
     static List<Deployment.DeclaredVolume> declared(List<VolumeMount> mounts) {

@@ -45,7 +45,7 @@ final class PackageImages {
         Map<String, ImageOptions> cached = known.get(digest);
         return cached != null ? CompletableFuture.completedStage(cached) : packages.manifest(digest).thenApply(manifest -> {
             Map<String, ImageOptions> images = manifest.roles().stream().filter(role -> role.options().hasImage())
-                    .collect(Collectors.toMap(RoleManifest::name, role -> role.options().image().onlyNames()));
+                    .collect(Collectors.toMap(RoleManifest::name, role -> namesOf(role.options().image())));
             known.put(digest, images);
             return images;
         }).exceptionally(failure -> {
@@ -53,5 +53,10 @@ final class PackageImages {
             LOG.debug("The images of package {} are not known: {}", digest, failure.toString());
             return Map.of();
         });
+    }
+
+    /** The rest may have been changed by hand. */
+    private static ImageOptions namesOf(ImageOptions image) {
+        return ImageOptions.of(image.reference(), image.digest(), Map.of(), 0);
     }
 }
