@@ -30,6 +30,13 @@ final class DiskFolder {
         return new Item.Folder(() -> disk.list(disk.top));
     }
 
+    /** The file or folder to which the path leads. */
+    static Item itemAt(Path path) throws IOException {
+        Path real = path.toRealPath();
+        return new DiskFolder(real, path.toAbsolutePath().normalize()).item(real)
+                .orElseThrow(() -> new NoSuchFileException(path.toString()));
+    }
+
     private SortedMap<String, Item> list(Path folder) throws IOException {
         SortedMap<String, Item> items = new TreeMap<>();
         try (DirectoryStream<Path> paths = Files.newDirectoryStream(folder)) {

@@ -59,6 +59,26 @@ public final class Packer {
         }
     }
 
+    /** The {@code service.conf} that a package has or stands for. A plain jar or WAR has none. */
+    public static Optional<String> serviceConf(Path packageFile) throws IOException, PackingException {
+        try (ZipFile zip = ZipReader.open(packageFile).orElseThrow(() -> new PackingException("this is no package"))) {
+            Tree tree = new ZipReader(zip).read(packageFile);
+            if (PackedZip.isPacked(zip)) {
+                return Optional.of(RoleFinder.find(tree).serviceConf());
+            }
+            Optional<String> path = RoleFinder.SERVICE_CONFS.stream().filter(conf -> tree.file(conf).isPresent()).findFirst();
+            return path.isPresent() ? tree.text(path.get()) : Optional.empty();
+        }
+    }
+
+    static Packed write(Tree tree, List<String> notes, Path scratch) throws IOException, PackingException {
+        TreeCheck.check(tree);
+        return make(scratch, packer -> {
+            PackedZip.write(tree, packer.result);
+            return new Packed(packer.result, true, true, Optional.empty(), notes, false);
+        });
+    }
+
     private interface Work {
         Packed by(Packer packer) throws IOException, PackingException;
     }

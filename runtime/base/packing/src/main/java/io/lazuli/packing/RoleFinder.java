@@ -13,7 +13,7 @@ public final class RoleFinder {
 
     static final String SERVICE_CONF = "service.conf";
 
-    private static final List<String> SERVICE_CONFS =
+    static final List<String> SERVICE_CONFS =
             List.of(JavaArchive.SERVICE_CONF, SERVICE_CONF, JavaArchive.BOOT_SERVICE_CONF, JavaArchive.WAR_SERVICE_CONF);
     private static final String INDEX = "index.html";
     private static final List<String> BUILD_FOLDERS = List.of("target", "build/libs");
@@ -80,6 +80,11 @@ public final class RoleFinder {
         if (tree.file("META-INF/application.xml").isPresent()) {
             return Optional.of("this is an EAR, which needs a full Jakarta EE server; a WAR of it may run alone");
         }
+        Optional<String> compose = tree.list("").stream().filter(name -> name.matches("(docker-)?compose\\.ya?ml")).findFirst();
+        return buildAdvice(tree).or(() -> compose.map(name -> "to run the services of " + name + ", deploy that file"));
+    }
+
+    private static Optional<String> buildAdvice(Tree tree) {
         Optional<String> loose = tree.list("").stream().filter(BUILT.asMatchPredicate()).findFirst();
         if (loose.isPresent()) {
             return Optional.of("to run " + loose.get() + ", deploy that file");

@@ -1,10 +1,7 @@
 package io.lazuli.packing;
 
-import com.typesafe.config.ConfigUtil;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The {@code command} of a role that a shell runs. */
@@ -13,8 +10,6 @@ public final class ShellLine {
     private static final List<String> SHELL = List.of("sh", "-c");
     /** SIGTERM goes to the whole process group. With a trap the shell waits for its program, and starts no further one. */
     private static final String AWAIT_PROGRAM = "trap exit TERM; ";
-    /** In a command this would name a setting, unless it has a second dollar sign. */
-    private static final Pattern SUBSTITUTION = Pattern.compile("\\$\\([A-Za-z0-9._-]+\\)");
 
     private ShellLine() {}
 
@@ -27,7 +22,7 @@ public final class ShellLine {
 
     /** As a key of a service.conf. */
     static String key(String line) {
-        return Stream.concat(SHELL.stream(), Stream.of(AWAIT_PROGRAM + SUBSTITUTION.matcher(line).replaceAll("\\$$0")))
-                .map(ConfigUtil::quoteString).collect(Collectors.joining(", ", "command = [", "]"));
+        return "command = "
+                + ConfText.list(Stream.concat(SHELL.stream(), Stream.of(AWAIT_PROGRAM + ConfText.literalWord(line))).toList());
     }
 }

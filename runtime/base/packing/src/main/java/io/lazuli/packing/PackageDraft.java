@@ -1,0 +1,108 @@
+package io.lazuli.packing;
+
+import io.lazuli.packing.image.ImageLock;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The files of a package with images. Its {@code service.conf} comes last, when the images are resolved. Methods block. */
+public final class PackageDraft {
+
+    private static final Pattern ARCHIVE = Pattern.compile("\\.{0,2}/.*", Pattern.DOTALL);
+    private static final Set<String> PRIVATE_NAMES = Set.of(".git", ".env");
+
+    private final Tree tree = new Tree();
+    private String confPath = RoleFinder.SERVICE_CONF;
+    private List<String> notes = List.of();
+
+    /** Whether the value of an {@code image} key is a path, and not the name of an image in a registry. */
+    public static boolean namesArchive(String reference) {
+        return ARCHIVE.matcher(reference).matches();
+    }
+
+    /** The folder's {@code service.conf}, if it names images. Nothing else of the folder is read. */
+    public static Optional<String> confWithImages(Path folder) throws IOException, PackingException {
+        Optional<String> path = confPath(folder);
+        if (path.isEmpty() || !(DiskFolder.itemAt(folder.resolve(path.get())) instanceof Item.File file)) {
+            return Optional.empty();
+        }
+        String text = Tree.text(path.get(), file);
+        return text.contains("image") && !ImageLock.references(text).isEmpty() ? Optional.of(text) : Optional.empty();
+    }
+
+    private static Optional<String> confPath(Path folder) {
+        return RoleFinder.SERVICE_CONFS.stream().filter(path -> Files.isRegularFile(folder.resolve(path))).findFirst();
+    }
+
+    /** Takes the files that any folder gives, but for the archives among these images. */
+    public static PackageDraft ofFolder(Path folder, List<String> references) throws IOException, PackingException {
+        Path top = folder.toAbsolutePath().normalize();
+        Set<String> archives = references.stream().filter(PackageDraft::namesArchive)
+                .map(reference -> top.relativize(top.resolve(reference).normalize()).toString()).collect(Collectors.toSet());
+        Selection selection = Selection.of(DiskFolder.of(folder), names -> !archives.contains(String.join("/", names)));
+        PackageDraft draft = new PackageDraft();
+        draft.confPath = confPath(folder).orElse(RoleFinder.SERVICE_CONF);
+        draft.notes = selection.note().stream().toList();
+        selection.tree().walk((path, item) -> {
+            if (!archives.contains(path)) {
+                draft.tree.add(path, item);
+            }
+        });
+        return draft;
+    }
+
+    /** Adds a file or directory, whatever {@code .lazuliignore} says. Returns the names within it that stay out. */
+    public Set<String> add(String path, Path source) throws IOException, PackingException {
+        Item item = DiskFolder.itemAt(source);
+        if (item instanceof Item.Special) {
+            throw new PackingException("only files and directories can be sent along; remove this mount");
+        }
+        Set<String> leftOut = new TreeSet<>();
+        tree.add(path, item);
+        if (item instanceof Item.Folder folder) {
+            Tree own = new Tree();
+            copy(folder, "", own, leftOut);
+            own.walk((inner, found) -> {
+                if (found instanceof Item.Link && own.resolve(inner).isEmpty()) {
+                    throw new PackingException("the link '" + inner + "' leads out of it; put a copy in its place");
+                }
+                tree.add(path + "/" + inner, found);
+            });
+        }
+        return leftOut;
+    }
+
+    private static void copy(Item.Folder folder, String path, Tree to, Set<String> leftOut) throws IOException, PackingException {
+        for (Map.Entry<String, Item> entry : folder.listing().list().entrySet()) {
+            String inner = FileNameDecoder.join(path, entry.getKey());
+            if (entry.getValue() instanceof Item.Special || PRIVATE_NAMES.contains(entry.getKey())) {
+                leftOut.add(entry.getKey());
+            } else {
+                to.add(inner, entry.getValue());
+                if (entry.getValue() instanceof Item.Folder below) {
+                    copy(below, inner, to, leftOut);
+                }
+            }
+        }
+    }
+
+    public void addText(String path, String text) throws PackingException {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        tree.add(path, new Item.File(bytes.length, Item.Mode.PLAIN, 0, () -> new ByteArrayInputStream(bytes)));
+    }
+
+    /** @param scratch as for {@link Packer#pack} */
+    public Packed pack(String serviceConf, Path scratch) throws IOException, PackingException {
+        addText(confPath, serviceConf);
+        return Packer.write(tree, notes, scratch);
+    }
+}

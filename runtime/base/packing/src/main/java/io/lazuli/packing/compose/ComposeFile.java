@@ -1,0 +1,168 @@
+package io.lazuli.packing.compose;
+
+import com.typesafe.config.ConfigUtil;
+import io.lazuli.packing.ConfText;
+import io.lazuli.packing.PackageDraft;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A compose file of which everything can be honoured or ignored. */
+public final class ComposeFile {
+
+    private static final int MAX_SERVICES = 100;
+    private static final int MAX_NAME_CHARS = 63;
+    private static final String PROJECT_NAME = "COMPOSE_PROJECT_NAME";
+    private static final Pattern EXTENSION = Pattern.compile("(?i)\\.ya?ml$");
+
+    private final ComposeFolder folder;
+    private final MountedFiles files = new MountedFiles();
+    private final Map<String, ComposeService> services = new LinkedHashMap<>();
+    private final ServiceGraph graph;
+    private Optional<String> name = Optional.empty();
+
+    /** The public role, and the port on which it listens inside. */
+    public record Web(String role, int port) {}
+
+    private ComposeFile(Path file, Map<String, String> environment, List<String> profiles) {
+        folder = new ComposeFolder(file, environment);
+        folder.diagnostics().attempt(folder::readDotEnv);
+        folder.diagnostics().attempt(() -> readTop(file, profiles));
+        graph = new ServiceGraph(services, folder.diagnostics());
+    }
+
+    public static boolean hasItsExtension(Path file) {
+        return EXTENSION.matcher(file.toString()).find();
+    }
+
+    /**
+     * Reads the file and what it names beside it. Blocks.
+     *
+     * @param environment the variables of the caller
+     * @param profiles those that are on; if there are none, {@code COMPOSE_PROFILES} names them
+     */
+    public static ComposeFile read(Path file, Map<String, String> environment, List<String> profiles) throws ComposeException {
+        ComposeFile compose = new ComposeFile(file, environment, profiles);
+        compose.folder.diagnostics().throwIfRefused();
+        return compose;
+    }
+
+    private void readTop(Path file, List<String> profiles) {
+        YamlValue top = YamlValue.parse(file, folder);
+        folder.diagnostics().attempt(() -> readName(top));
+        Stream.of(".override.yaml", ".override.yml").map(end -> Path.of(EXTENSION.matcher(file.toString()).replaceFirst(end)))
+                .filter(Files::exists).forEach(other -> top.warn(other + " is ignored; to use it, " + UnsupportedKeys.FLATTEN));
+        top.get("include").ifPresent(include -> include.refuse("cannot be honoured; " + UnsupportedKeys.FLATTEN));
+        readServices(top, profiles.isEmpty()
+                ? List.of(folder.variables().getOrDefault("COMPOSE_PROFILES", "").split("\\s*,\\s*")) : profiles);
+        top.forEachKey(entry -> {
+            switch (entry.key()) {
+                case "name", "services", "volumes", "configs", "secrets", "include" -> { }
+                case "version", "models" -> entry.ignore("");
+                case "networks" -> entry.ignore(UnsupportedKeys.ONE_NETWORK);
+                default -> entry.refuse("is no key of a compose file; indent it, or begin its name with x-");
+            }
+        });
+    }
+
+    private void readName(YamlValue top) {
+        Optional<String> given = Optional.ofNullable(folder.variables().get(PROJECT_NAME)).filter(text -> !text.isEmpty())
+                .or(() -> top.get("name").map(YamlValue::text)).filter(text -> !text.isEmpty());
+        folder.variables().put(PROJECT_NAME, given.orElse(
+                String.valueOf(folder.directory().getFileName()).toLowerCase(Locale.ROOT).replaceAll("[^\\w-]", "")));
+        name = given.map(text -> plainName(text, top.get("name").orElse(top).line()));
+    }
+
+    private void readServices(YamlValue top, List<String> profiles) {
+        YamlValue all = top.get("services").orElseThrow(() -> top.line().refusal("a compose file needs the key 'services'"));
+        if (all.entries().size() > MAX_SERVICES) {
+            throw all.refusal("has more than " + MAX_SERVICES + " entries; make several deployments of them");
+        }
+        Set<String> off = new HashSet<>();
+        all.forEach(service -> {
+            List<String> own = service.get("profiles").stream().flatMap(list -> list.items().stream())
+                    .map(YamlValue::text).toList();
+            if (own.isEmpty() || profiles.contains("*") || !Collections.disjoint(own, profiles)) {
+                services.put(service.key(), new ComposeService(service, new ServiceMounts(top, files)));
+            } else {
+                off.add(service.key());
+                service.ignore("it needs --profile " + own.getFirst());
+            }
+        });
+        if (off.size() == all.entries().size()) {
+            all.refuse("has none to deploy; add one, or turn one on with --profile");
+        }
+    }
+
+    /** The name of a role, volume or deployment for a name of the file: {@code my_db} gives {@code my-db}. */
+    static String plainName(String given, SourceLine line) {
+        String plain = given.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9-]", "-").replaceAll("^-+|(?<!-)-++$", "");
+        if (plain.isEmpty() || plain.length() > MAX_NAME_CHARS) {
+            throw line.refusal("'" + given + "' cannot be a name; use 1 to " + MAX_NAME_CHARS + " letters, digits and hyphens");
+        }
+        return plain;
+    }
+
+    /** The name that the file or {@code COMPOSE_PROJECT_NAME} gives the deployment. */
+    public Optional<String> name() {
+        return name;
+    }
+
+    /** What is ignored or changed, each with its place. */
+    public List<String> warnings() {
+        return folder.diagnostics().warnings();
+    }
+
+    /** The roles that are no jobs, by the names of their services. */
+    public Map<String, String> lastingRoles() {
+        Map<String, String> roles = new TreeMap<>();
+        services.values().stream().filter(service -> !graph.isJob(service))
+                .forEach(service -> roles.put(service.source().key(), service.role()));
+        return roles;
+    }
+
+    /** The values of the {@code required-settings}, by role and key. */
+    public Map<String, Map<String, String>> settings() {
+        Map<String, Map<String, String>> settings = new TreeMap<>();
+        services.values().forEach(service -> settings.put(service.role(), service.settings()));
+        return settings;
+    }
+
+    public PackageDraft files() {
+        return files.draft();
+    }
+
+    public String serviceConf(Optional<Web> web) {
+        Map<String, String> roles = new TreeMap<>();
+        services.values().forEach(service ->
+                roles.put(service.role(), role(service, web.filter(chosen -> chosen.role().equals(service.role())))));
+        Map<String, String> top = new TreeMap<>(Map.of("roles", ConfText.block(roles)));
+        name.ifPresent(given -> top.put("name", ConfigUtil.quoteString(given)));
+        return ConfText.entries(top);
+    }
+
+    private String role(ComposeService service, Optional<Web> web) {
+        Map<String, String> keys = new LinkedHashMap<>(Map.of("kind", graph.isJob(service) ? "job" : "worker"));
+        if (web.isPresent()) {
+            keys.put("kind", "web");
+            keys.put("port", Integer.toString(web.get().port()));
+            // Only the role "web" has the deployment's plain address by itself.
+            if (!service.role().equals("web")) {
+                keys.put("routes", ConfText.list(List.of("/")));
+            }
+        }
+        service.addTo(keys);
+        graph.addTo(keys, service);
+        return ConfText.block(keys);
+    }
+}

@@ -1,0 +1,151 @@
+package io.lazuli.packing.compose;
+
+import io.lazuli.packing.ConfText;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What holds between services: their order, which of them are jobs, and that they share no name and no volume. */
+final class ServiceGraph {
+
+    private static final Pattern HOST_NAME = Pattern.compile("[a-z0-9_]([a-z0-9_.-]{0,251}[a-z0-9_])?");
+
+    private final Map<String, ComposeService> services;
+    private final Diagnostics diagnostics;
+    private final List<Dependency> dependencies = new ArrayList<>();
+
+    private enum Condition { STARTED, HEALTHY, COMPLETED }
+
+    private record Dependency(ComposeService from, ComposeService to, Condition condition) {}
+
+    /** @param services by their names in the file */
+    ServiceGraph(Map<String, ComposeService> services, Diagnostics diagnostics) {
+        this.services = services;
+        this.diagnostics = diagnostics;
+        for (ComposeService service : services.values()) {
+            diagnostics.attempt(() -> readDependencies(service));
+        }
+        checkNames();
+        checkVolumes();
+        services.values().forEach(service -> diagnostics.attempt(() -> checkKind(service)));
+    }
+
+    private void readDependencies(ComposeService service) {
+        service.source().get("depends_on").ifPresent(all -> all.forEach(entry -> {
+            if (!all.isMapping()) {
+                add(service, entry.text(), Condition.STARTED, entry.line());
+            } else if (services.containsKey(entry.key()) || entry.get("required").map(YamlValue::isTrue).orElse(true)) {
+                entry.ignoreAllBut("condition", "required");
+                add(service, entry.key(), entry.get("condition").map(ServiceGraph::condition).orElse(Condition.STARTED),
+                        entry.line());
+            } else {
+                entry.ignore("that service is not deployed");
+            }
+        }));
+        service.source().get("links").ifPresent(all -> all.forEach(link -> {
+            String[] names = link.text().split(":", 2);
+            add(service, names[0], Condition.STARTED, link.line());
+            services.get(names[0]).addAlias(names[names.length - 1], link.line());
+        }));
+    }
+
+    private static Condition condition(YamlValue value) {
+        return switch (value.text()) {
+            case "service_started" -> Condition.STARTED;
+            case "service_healthy" -> Condition.HEALTHY;
+            case "service_completed_successfully" -> Condition.COMPLETED;
+            default -> throw value.refusal("must be service_started, service_healthy or service_completed_successfully");
+        };
+    }
+
+    private void add(ComposeService from, String name, Condition condition, SourceLine line) {
+        ComposeService to = services.get(name);
+        if (to == null) {
+            throw line.refusal("there is no service '" + name + "'; correct the name, or turn its profile on with --profile");
+        }
+        if (reaches(to, from, new HashSet<>())) {
+            throw line.refusal("'" + from.source().key() + "' and '" + name + "' wait for each other; remove one dependency");
+        }
+        if (dependenciesOf(from).noneMatch(known -> known.to().equals(to))) {
+            dependencies.add(new Dependency(from, to, condition));
+        }
+    }
+
+    private boolean reaches(ComposeService from, ComposeService to, Set<ComposeService> visited) {
+        return from.equals(to) || (visited.add(from) && dependenciesOf(from).anyMatch(next -> reaches(next.to(), to, visited)));
+    }
+
+    private Stream<Dependency> dependenciesOf(ComposeService service) {
+        return dependencies.stream().filter(dependency -> dependency.from().equals(service));
+    }
+
+    private void checkNames() {
+        Map<String, ComposeService> owners = new HashMap<>();
+        services.values().forEach(service -> claim(owners, service.role(), service, service.source().line()));
+        services.values().forEach(service -> service.aliases().forEach((alias, line) -> claim(owners, alias, service, line)));
+    }
+
+    private void claim(Map<String, ComposeService> owners, String name, ComposeService service, SourceLine line) {
+        ComposeService other = owners.putIfAbsent(name, service);
+        if (other != null) {
+            diagnostics.refuse(line, "the service '" + other.source().key() + "' has the name '" + name + "' too; rename one");
+        } else if (!HOST_NAME.matcher(name).matches()) {
+            diagnostics.refuse(line, "'" + name + "' is no host name; use letters, digits and inner . _ -");
+        }
+    }
+
+    private void checkVolumes() {
+        Map<String, ComposeService> owners = new HashMap<>();
+        services.values().forEach(service -> service.volumes().forEach(volume -> {
+            boolean named = !volume.source().isEmpty();
+            ComposeService other = named ? owners.putIfAbsent(volume.source(), service) : null;
+            if (other != null) {
+                diagnostics.refuse(volume.line(), "the volume '" + volume.source() + "' is also mounted by '"
+                        + other.source().key() + "', and services share no volume; give each its own, or make them one service");
+            } else if (isJob(service)) {
+                diagnostics.refuse(volume.line(), "a service that runs to completion is a job, and has no volume; "
+                        + "remove this line, or do its work in the entrypoint of the service that needs the files");
+            } else if (named && service.replicas() > 1) {
+                diagnostics.refuse(volume.line(), "replicas cannot share the volume '" + volume.source()
+                        + "'; run one replica, or write only " + volume.target() + " to give each its own");
+            }
+        }));
+    }
+
+    private void checkKind(ComposeService service) {
+        Optional<YamlValue> restart = service.source().get("restart");
+        if (!isJob(service)) {
+            restart.filter(policy -> !policy.text().matches("always|unless-stopped")).ifPresent(policy -> policy.ignore(
+                    "a service that ends starts again, unless another waits for it with service_completed_successfully"));
+            return;
+        }
+        Stream.of(restart.filter(policy -> !policy.text().equals("no")), service.source().get("healthcheck"))
+                .flatMap(Optional::stream).forEach(entry -> entry.ignore("this service is a job"));
+        if (service.replicas() != 1) {
+            service.source().refuse("is a job, which runs once; remove its replicas");
+        }
+    }
+
+    boolean isJob(ComposeService service) {
+        return dependencies.stream().anyMatch(each -> each.to().equals(service) && each.condition() == Condition.COMPLETED);
+    }
+
+    void addTo(Map<String, String> keys, ComposeService service) {
+        dependenciesOf(service).collect(Collectors.groupingBy(
+                each -> each.condition() == Condition.STARTED && !isJob(each.to()) ? "starts-after" : "depends-on", TreeMap::new,
+                Collectors.mapping(each -> each.to().role(), Collectors.toCollection(TreeSet::new))))
+                .forEach((key, roles) -> keys.put(key, ConfText.list(roles)));
+        if (isJob(service)) {
+            keys.keySet().removeAll(Set.of("any-port", "aliases", "health-check"));
+        }
+    }
+}

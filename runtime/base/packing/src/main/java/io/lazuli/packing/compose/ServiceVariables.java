@@ -1,0 +1,125 @@
+package io.lazuli.packing.compose;
+
+import com.typesafe.config.ConfigUtil;
+import io.lazuli.kernel.config.Secrets;
+import io.lazuli.packing.ConfText;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** The variables of one service. Values from outside the compose file, and those that look secret, stay out of the package. */
+final class ServiceVariables {
+
+    private static final Pattern NAME = Pattern.compile("(?!LAZULI_)[A-Za-z0-9][\\w.-]{0,127}");
+    private static final int MAX_VALUE_CHARS = 8 << 10;
+
+    private final Map<String, String> packed = new TreeMap<>();
+    private final Map<String, String> settings = new TreeMap<>();
+    /** The names of {@code environment}, which goes before all files. */
+    private final Set<String> declared = new HashSet<>();
+
+    void readEnvironment(YamlValue environment) {
+        environment.forEach(entry -> {
+            Interpolation.Result given = entry.interpolated();
+            if (environment.isMapping()) {
+                declare(entry, entry.key(), entry.isNull() ? null : given.text(), given.used().isEmpty());
+            } else {
+                String[] parts = given.text().split("=", 2);
+                declare(entry, parts[0], parts.length == 1 ? null : parts[1], given.used().isEmpty());
+            }
+        });
+    }
+
+    /** @param value null if the caller's variable of that name gives it */
+    private void declare(YamlValue entry, String name, String value, boolean literal) {
+        declared.add(name);
+        packed.remove(name);
+        settings.remove(name);
+        String found = value == null ? entry.folder().variables().get(name) : value;
+        if (found != null) {
+            check(entry, name, found);
+            boolean harmless = value != null && literal && (value.isEmpty() || !Secrets.isSecret(name, value));
+            (harmless ? packed : settings).put(name, found);
+        }
+    }
+
+    void readFile(YamlValue entry) {
+        ComposeFolder folder = entry.folder();
+        Path file = folder.resolve((entry.isMapping() ? entry.require("path") : entry).text(), entry.line());
+        if (entry.isMapping() && !entry.get("required").map(YamlValue::isTrue).orElse(true) && !Files.exists(file)) {
+            return;
+        }
+        boolean raw = entry.isMapping() && entry.get("format").filter(format -> format.text().equals("raw")).isPresent();
+        Map<String, String> visible = new HashMap<>(settings);
+        visible.putAll(folder.variables());
+        DotEnv.parse(file.toString(), ComposeFolder.read(file, entry.line()), raw, visible, folder.diagnostics())
+                .forEach((name, value) -> {
+                    if (!declared.contains(name)) {
+                        check(entry, name, value);
+                        settings.put(name, value);
+                    }
+                });
+    }
+
+    private static void check(YamlValue entry, String name, String value) {
+        if (!NAME.matcher(name).matches()) {
+            throw entry.line().refusal("'" + name + "' cannot name a setting; use letters, digits and . _ -, "
+                    + "and begin with a letter or digit, but not with LAZULI_");
+        }
+        if (value.length() > MAX_VALUE_CHARS || value.indexOf(0) >= 0) {
+            throw entry.line().refusal(name + " has NUL or more than " + MAX_VALUE_CHARS + " characters; mount it as a file");
+        }
+    }
+
+    /** The words of a list, or of a string that is split. */
+    List<String> command(YamlValue command) {
+        if (command.isList()) {
+            return words(command.items());
+        }
+        List<String> words = new ArrayList<>();
+        ShellWords.split(command.text(), command.line()).forEach(word -> words.add(word(command, word, words.size())));
+        return words;
+    }
+
+    List<String> words(List<YamlValue> items) {
+        List<String> words = new ArrayList<>();
+        items.forEach(item -> words.add(word(item, item.text(), words.size())));
+        return words;
+    }
+
+    /** A word with the value of a variable becomes a setting. Its name tells whether lists must mask it. */
+    private String word(YamlValue source, String word, int index) {
+        Map<String, String> used = source.interpolated().used();
+        if (used.isEmpty() || source.template().contains(word)) {
+            return ConfText.literalWord(word);
+        }
+        boolean secret = used.entrySet().stream().anyMatch(variable -> Secrets.isSecret(variable.getKey(), variable.getValue()));
+        String name = "COMPOSE_" + source.key().toUpperCase(Locale.ROOT) + "_" + index + (secret ? "_SECRET" : "");
+        check(source, name, word);
+        settings.put(name, word);
+        return "$(" + name + ")";
+    }
+
+    Map<String, String> settings() {
+        return settings;
+    }
+
+    void addTo(Map<String, String> keys) {
+        if (!packed.isEmpty()) {
+            Map<String, String> quoted = new TreeMap<>(packed);
+            quoted.replaceAll((name, value) -> ConfigUtil.quoteString(value));
+            keys.put("settings", ConfText.block(quoted));
+        }
+        if (!settings.isEmpty()) {
+            keys.put("required-settings", ConfText.list(settings.keySet()));
+        }
+    }
+}

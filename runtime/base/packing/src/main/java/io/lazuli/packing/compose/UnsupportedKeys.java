@@ -1,0 +1,76 @@
+package io.lazuli.packing.compose;
+
+import io.lazuli.kernel.config.Spelling;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The keys of a service that give no key of a role. Those that a program cannot do without are refused. */
+final class UnsupportedKeys {
+
+    static final String FLATTEN = "deploy the single file that 'docker compose config --no-interpolate' prints";
+    static final String ONE_NETWORK = "all services reach each other, and the project's rules say what else they reach";
+
+    private static final String SANDBOX = "a service runs in its own sandbox, without rights on the machine; remove this key";
+    private static final Map<String, String> REFUSED = byKey(Map.of(
+            "build", "nothing is built in the cloud; build the image, and name it or its archive with 'image' instead",
+            "privileged devices device_cgroup_rules gpus pid ipc uts userns_mode cgroup cgroup_parent runtime cap_add "
+                    + "credential_spec use_api_socket", SANDBOX,
+            "network_mode", "each service has its own network; remove this key, and reach the others by their names",
+            "extra_hosts external_links", "a service knows the names of its project and of DNS; use such a name or an address",
+            "volumes_from", "services share no volume; give each its own",
+            "extends", "use a YAML anchor, or " + FLATTEN,
+            "group_add", "a service has only the groups that its image gives the user; write user: USER:GROUP",
+            "pre_start post_start pre_stop", "there are no hooks; move the command into the entrypoint",
+            "provider models", "only images run; remove this key"));
+    private static final Map<String, String> IGNORED = byKey(Map.of(
+            "ports", "only the service that --web names is public, and services reach all ports of each other",
+            "expose", "services reach all ports of each other",
+            "logging", "'lazuli logs' shows the output",
+            "platform", "each node runs the image for its own processor",
+            "pull_policy pull_refresh_after", "each deploy resolves the tag",
+            "tmpfs read_only", "a service may write its files, and loses those outside volumes when it ends",
+            "cap_drop security_opt", "all images get the same sandbox",
+            "annotations attach blkio_config cpu_count cpu_percent cpu_shares cpu_period cpu_quota cpu_rt_runtime cpu_rt_period "
+                    + "cpuset develop dns dns_opt dns_search domainname init isolation labels label_file mac_address "
+                    + "mem_reservation mem_swappiness memswap_limit oom_kill_disable oom_score_adj pids_limit shm_size "
+                    + "stdin_open storage_opt sysctls tty ulimits", ""));
+    /** Docker gives these to every container, so a file adds them only after it has dropped all. */
+    private static final Pattern USUAL_CAPABILITY = Pattern.compile(
+            "(?i)(CAP_)?(CHOWN|DAC_OVERRIDE|FOWNER|FSETID|KILL|SETGID|SETUID|SETPCAP|SETFCAP|NET_BIND_SERVICE|SYS_CHROOT)");
+    private static final List<String> OFTEN_MEANT = List.of(
+            "image", "command", "entrypoint", "environment", "env_file", "volumes", "depends_on", "healthcheck", "ports",
+            "networks", "restart", "working_dir", "container_name");
+
+    private UnsupportedKeys() {}
+
+    static void report(YamlValue entry) {
+        if (IGNORED.containsKey(entry.key()) || asksForNothing(entry)) {
+            entry.ignore(IGNORED.getOrDefault(entry.key(), ""));
+        } else if (REFUSED.containsKey(entry.key())) {
+            entry.refuse("cannot be honoured: " + REFUSED.get(entry.key()));
+        } else {
+            entry.refuse("is no key of a service; " + Spelling.nearest(entry.key(), OFTEN_MEANT)
+                    .map(meant -> "write '" + meant + "'").orElse("remove it, or check its indentation"));
+        }
+    }
+
+    private static boolean asksForNothing(YamlValue entry) {
+        return switch (entry.key()) {
+            case "privileged", "use_api_socket" -> !entry.isTrue();
+            case "network_mode", "ipc", "cgroup", "runtime" ->
+                    Set.of("", "bridge", "default", "private", "shareable", "runc").contains(entry.text());
+            case "cap_add" -> entry.items().stream().map(YamlValue::text).allMatch(USUAL_CAPABILITY.asMatchPredicate());
+            default -> entry.items().isEmpty();
+        };
+    }
+
+    private static Map<String, String> byKey(Map<String, String> reasons) {
+        Map<String, String> byKey = new HashMap<>();
+        reasons.forEach((keys, reason) -> Stream.of(keys.split(" ")).forEach(key -> byKey.put(key, reason)));
+        return Map.copyOf(byKey);
+    }
+}
