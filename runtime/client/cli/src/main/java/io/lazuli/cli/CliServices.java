@@ -19,6 +19,7 @@ import io.lazuli.cli.doctor.DoctorCommands;
 import io.lazuli.cli.entity.EntityCommands;
 import io.lazuli.cli.events.EventsCommand;
 import io.lazuli.cli.identity.IdentityCli;
+import io.lazuli.cli.image.ImageCommand;
 import io.lazuli.cli.install.InitCommand;
 import io.lazuli.cli.install.JoinCommand;
 import io.lazuli.cli.install.LeaveCommand;
@@ -66,7 +67,7 @@ public final class CliServices {
             commands(List.of(SyncCommand.class)),
             new WorkflowCli(),
             new DatabaseCli(),
-            commands(List.of(VolumeCommand.class)),
+            commands(List.of(VolumeCommand.class, ImageCommand.class)),
             commands(List.of(RegistryCommand.class), "registry"),
             commands(List.of(TopCommand.class, EventsCommand.class)),
             commands(ShellCommands.ALL),

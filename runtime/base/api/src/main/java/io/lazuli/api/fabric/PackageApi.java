@@ -53,5 +53,6 @@ public final class PackageApi {
 
     public record PackageName(String name) {}
 
-    public record DeclaredSettings(Map<String, List<String>> roles) {}
+    /** @param requiredByImages the {@code required-settings} of the roles that have an image; absent without such roles */
+    public record DeclaredSettings(Map<String, List<String>> roles, @Omittable Map<String, List<String>> requiredByImages) {}
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -129,6 +130,19 @@ public final class ComposeFile {
         services.values().stream().filter(service -> !graph.isJob(service))
                 .forEach(service -> roles.put(service.source().key(), service.role()));
         return roles;
+    }
+
+    /** Adds a warning if {@code ports} has this number on the side of the host, and another inside. */
+    public void checkPort(Web web) {
+        Pattern outer = Pattern.compile("(?:.*:)?" + web.port() + ":(?!" + web.port() + "\\b)(\\d+)(?:/tcp)?");
+        services.values().stream().filter(service -> service.role().equals(web.role()))
+                .flatMap(service -> service.source().get("ports").stream()).flatMap(ports -> ports.items().stream())
+                .filter(port -> !port.isMapping() && !port.isList()).forEach(port -> {
+                    Matcher mapping = outer.matcher(port.template());
+                    if (mapping.matches()) {
+                        port.warn("--web needs the port inside, which here is " + mapping.group(1) + " and not " + web.port());
+                    }
+                });
     }
 
     /** The values of the {@code required-settings}, by role and key. */

@@ -158,7 +158,9 @@ final class ComposeService {
     }
 
     void addAlias(String name, SourceLine line) {
-        if (!name.isEmpty() && !name.equalsIgnoreCase(role)) {
+        if (name.matches("localhost|[0-9.]+") && !name.equals(role)) {
+            source.folder().diagnostics().warn(line, "the name '" + name + "' is ignored");
+        } else if (!name.isEmpty() && !name.equalsIgnoreCase(role)) {
             aliases.putIfAbsent(name.toLowerCase(Locale.ROOT), line);
         }
     }

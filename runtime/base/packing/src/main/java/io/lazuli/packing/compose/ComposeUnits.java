@@ -15,7 +15,7 @@ final class ComposeUnits {
     private static final Pattern SIZE = Pattern.compile(NUMBER + " ?(?:([kmgt])i?)?b?");
     private static final Map<String, Double> MILLIS =
             Map.of("ns", 1e-6, "us", 1e-3, "ms", 1.0, "s", 1e3, "m", 60e3, "h", 3_600e3);
-    private static final int MAX_COUNT = 1_000;
+    private static final int MAX_COUNT = 100_000;
 
     private ComposeUnits() {}
 

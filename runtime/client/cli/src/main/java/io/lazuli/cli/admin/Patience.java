@@ -15,6 +15,18 @@ public final class Patience {
 
     private Patience() {}
 
+    /** As {@link #patiently}, but it does not wait for a cloud that is not there. */
+    public static <R> R ifReachable(Supplier<R> request) {
+        try {
+            return request.get();
+        } catch (AdminException e) {
+            if (e.status() != HttpURLConnection.HTTP_UNAVAILABLE) {
+                throw e;
+            }
+            return patiently(request);
+        }
+    }
+
     /** Repeats a request while no node answers it. */
     public static <R> R patiently(Supplier<R> request) {
         long firstNanos = System.nanoTime();

@@ -56,6 +56,11 @@ public final class ConfigCommand extends CloudCommand {
         Table table = new Table("ROLE", "KEY", "FROM", "VALUE");
         config.settings().forEach(setting -> table.row(setting.role(), setting.key(), setting.source(), value(setting)));
         String settings = config.settings().isEmpty() ? name + " has no settings." : table.toString();
+        if (config.images() != null) {
+            Table images = new Table("ROLE", "IMAGE", "DIGEST");
+            config.images().forEach((role, image) -> images.row(role, image.reference(), image.digest()));
+            settings += "\n\n" + images;
+        }
         if (config.volumes() != null) {
             Table volumes = new Table("ROLE", "VOLUME", "PATH", "SIZE");
             config.volumes().forEach((role, own) ->

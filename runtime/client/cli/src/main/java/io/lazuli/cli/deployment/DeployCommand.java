@@ -17,8 +17,10 @@ import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
+import io.lazuli.packing.Packer;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -29,14 +31,18 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "deploy", description = {
     "Deploys an application, or updates a deployment with it, and waits for its instances.",
-    "That is a folder, a zip or tar.gz of one, a WAR, an executable jar, or a package with META-INF/lazuli/service.conf."})
+    "That is a folder, a zip or tar.gz of one, a WAR, an executable jar, or a package with META-INF/lazuli/service.conf.",
+    "It may also be a container image, an archive of one, or a compose file."})
 public final class DeployCommand extends UpdateCommand {
 
     private static final Duration CREATION_TIMEOUT = Duration.ofMinutes(1);
 
-    @Parameters(paramLabel = "FOLDER|FILE|SAMPLE", description = "The application, or the name of a sample that comes with "
-            + "Lazuli: cart, guestbook, order, soap, team-site, word-count.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "FOLDER|FILE|SAMPLE", description = "The application, or the name of a "
+            + "sample that comes with Lazuli: cart, guestbook, order, soap, team-site, word-count.")
     private String source;
+
+    @Parameters(index = "1..*", paramLabel = "COMMAND", description = "After --, the words that replace the image's command.")
+    private List<String> command = List.of();
 
     @Option(names = "--name", paramLabel = "NAME",
             description = "Name of the deployment (default: that in service.conf, or the folder's or file's).")
@@ -47,6 +53,12 @@ public final class DeployCommand extends UpdateCommand {
 
     @Option(names = "--create-databases", description = "Create the databases that it names and its project lacks.")
     private boolean createDatabases;
+
+    @Option(names = "--dry-run", description = "Print the service.conf, and change nothing.")
+    private boolean dryRun;
+
+    @Mixin
+    private ImageFlags imageFlags;
 
     @Mixin
     private OverrideOptions overrides;
@@ -61,12 +73,37 @@ public final class DeployCommand extends UpdateCommand {
     private SetupOptions setupOptions;
 
     private Optional<Setup> setup = Optional.empty();
+    private Optional<ImageDeployment> images = Optional.empty();
 
     @Override
     public Integer call() {
-        try (LocalPackage local = LocalPackage.open(source, console())) {
-            return deploy(local);
+        images = ImageApplication.find(imageFlags.arguments(source, command), imageFlags, options().environment(), console())
+                .map(application -> new ImageDeployment(application, imageFlags.registrySecret, this));
+        try {
+            if (dryRun) {
+                return printServiceConf();
+            }
+            try (LocalPackage local = images.isPresent() ? images.get().pack(name) : LocalPackage.open(source, console())) {
+                return deploy(local);
+            }
+        } finally {
+            images.ifPresent(ImageDeployment::close);
         }
+    }
+
+    private int printServiceConf() {
+        String conf = images.map(present -> present.preview(name)).orElseGet(() -> {
+            try (LocalPackage local = LocalPackage.open(source, console())) {
+                return LocalPackage.packing(source, () -> Packer.serviceConf(local.file()))
+                        .orElse("# The package has no service.conf, so the cloud gives it the role of its kind.");
+            }
+        });
+        if (printsJson()) {
+            printJson(Map.of("serviceConf", conf));
+        } else {
+            console().print(conf.stripTrailing());
+        }
+        return 0;
     }
 
     private int deploy(LocalPackage local) {
@@ -75,17 +112,19 @@ public final class DeployCommand extends UpdateCommand {
         // The setup may have yet to create the project.
         Supplier<AdminClient> client = asked.isPresent() ? this::adminOfCloud : this::admin;
         Overrides given = overrides.read(console(), client);
+        images.ifPresent(present -> present.addTo(given));
         AdminClient admin = client.get();
         Optional<String> digest = PackageSender.send(admin, console(), local);
         if (digest.isEmpty()) {
             return deployToEarlierRelease(admin, local, given.inQuery(console()));
         }
         SettingWarnings.print(admin, console(), digest::get, overrides.settingKeys());
-        String declared = name != null ? name
-                : patiently(() -> admin.call(PackageApi.NAME, new PackageApi.OfPackage(digest.get()))).name();
+        String declared = images.map(ImageDeployment::name).or(() -> Optional.ofNullable(name))
+                .orElseGet(() -> patiently(() -> admin.call(PackageApi.NAME, new PackageApi.OfPackage(digest.get()))).name());
         boolean named = name != null || !declared.isEmpty();
         String deployment = named ? declared : local.defaultName();
-        boolean guessed = !named && local.isNameGuessed();
+        boolean guessed = images.map(present -> !present.mayReplace()).orElseGet(() -> !named && local.isNameGuessed());
+        images.ifPresent(present -> storeImages(present, admin, local));
         if (guessed) {
             refuseToReplace(admin, deployment, local);
         } else if (!staged) {
@@ -95,6 +134,12 @@ public final class DeployCommand extends UpdateCommand {
         setup.ifPresent(Setup::begin);
         AdminClient inProject = asked.isPresent() ? admin() : admin;
         return await(inProject, deployment, submit(inProject, given, deployment, !guessed, digest.get()));
+    }
+
+    /** The cloud has checked the package by now. It may drop it while the layers move, so it is offered again. */
+    private void storeImages(ImageDeployment resolved, AdminClient admin, LocalPackage local) {
+        resolved.storeImages(printsJson() ? console().besideResults() : console());
+        PackageSender.send(admin, console(), local);
     }
 
     private Deployed submit(AdminClient admin, Overrides given, String deployment, boolean replace, String digest) {
@@ -128,6 +173,7 @@ public final class DeployCommand extends UpdateCommand {
 
     @Override
     Map<String, JsonNode> conclude(Console told) {
+        images.ifPresent(present -> present.printVolumes(told));
         return setup.map(present -> Map.<String, JsonNode>of("setup", present.finish(told))).orElse(Map.of());
     }
 
@@ -151,13 +197,16 @@ public final class DeployCommand extends UpdateCommand {
         return awaitCreated(admin, deployment);
     }
 
+    static CliException wouldReplace(String label, Deployment existing) {
+        return new CliException(label + " would replace the deployment '" + existing.name() + "' (package "
+                + UpdateWatch.shortDigest(existing.packageDigest()) + ", roles "
+                + String.join(", ", existing.roles().stream().map(Deployment.Role::name).toList())
+                + "); add '--name " + existing.name() + "' to update it, or choose another --name");
+    }
+
     private static void refuseToReplace(AdminClient admin, String deployment, LocalPackage local) {
         try {
-            Deployment existing = admin.call(DeploymentApi.SHOW, new OfDeployment(deployment));
-            throw new CliException(local.label() + " would replace the deployment '" + deployment + "' (package "
-                    + UpdateWatch.shortDigest(existing.packageDigest()) + ", roles "
-                    + String.join(", ", existing.roles().stream().map(Deployment.Role::name).toList())
-                    + "); add '--name " + deployment + "' to update it, or choose another --name");
+            throw wouldReplace(local.label(), admin.call(DeploymentApi.SHOW, new OfDeployment(deployment)));
         } catch (AdminException e) {
             if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
                 throw e;

@@ -1,19 +1,20 @@
 package io.lazuli.cli.deployment;
 
 import io.lazuli.api.fabric.ConfigApi;
-import io.lazuli.cli.admin.AdminException;
-import io.lazuli.cli.admin.Reply;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.api.fabric.UpdateApi.Change;
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,8 +27,14 @@ public final class DiffCommand extends CloudCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "The deployment.")
     private String name;
 
-    @Parameters(index = "1", paramLabel = "FOLDER|FILE|SAMPLE", description = "What 'lazuli deploy' takes.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FOLDER|FILE|SAMPLE", description = "What 'lazuli deploy' takes.")
     private String source;
+
+    @Parameters(index = "2..*", paramLabel = "COMMAND", description = "After --, the words that replace the image's command.")
+    private List<String> command = List.of();
+
+    @Mixin
+    private ImageFlags imageFlags;
 
     @Mixin
     private OverrideOptions overrides;
@@ -40,13 +47,19 @@ public final class DiffCommand extends CloudCommand {
 
     @Override
     public Integer call() {
-        try (LocalPackage local = LocalPackage.open(source, console())) {
-            return diff(local);
+        Optional<ImageDeployment> images = ImageApplication
+                .find(imageFlags.arguments(source, command), imageFlags, options().environment(), console())
+                .map(application -> new ImageDeployment(application, imageFlags.registrySecret, this));
+        try (LocalPackage local = images.isPresent() ? images.get().pack(name) : LocalPackage.open(source, console())) {
+            Overrides given = overrides.read(console(), this::admin);
+            images.ifPresent(present -> present.addTo(given));
+            return diff(local, given);
+        } finally {
+            images.ifPresent(ImageDeployment::close);
         }
     }
 
-    private int diff(LocalPackage local) {
-        Overrides given = overrides.read(console(), this::admin);
+    private int diff(LocalPackage local, Overrides given) {
         AdminClient admin = admin();
         admin.call(DeploymentApi.SHOW, new OfDeployment(name));
         String digest = PackageSender.send(admin, console(), local)

@@ -4,8 +4,10 @@ import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.api.fabric.UpdateApi.History;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.image.ImageText;
 import io.lazuli.cli.terminal.Table;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,7 +37,10 @@ public final class HistoryCommand extends CloudCommand {
                     Instant.ofEpochSecond(entry.atMillis() / 1_000), entry.outcome(),
                     standing(history, version), entry.error());
         }
-        return table.toString();
+        List<UpdateApi.Version> withImages = history.versions().stream().filter(entry -> entry.images() != null).toList();
+        Table images = new Table("VERSION", "ROLE", "IMAGE");
+        withImages.forEach(entry -> entry.images().forEach((role, own) -> images.row(entry.version(), role, ImageText.of(own))));
+        return withImages.isEmpty() ? table.toString() : table + "\n\n" + images;
     }
 
     private static String standing(History history, int version) {

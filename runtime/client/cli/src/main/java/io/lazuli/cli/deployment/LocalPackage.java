@@ -21,7 +21,7 @@ record LocalPackage(Path source, Packed packed, boolean isSample) implements Aut
     static LocalPackage open(String named, Console console) {
         Optional<Path> sample = sample(named, console);
         Path source = sample.orElse(Path.of(named));
-        try {
+        return packing(named, () -> {
             if (Files.isDirectory(source)) {
                 console.progress("packing " + named);
             }
@@ -34,16 +34,34 @@ record LocalPackage(Path source, Packed packed, boolean isSample) implements Aut
                 console.note("--env-file FILE gives the roles the variables of such a file as settings.");
             }
             return new LocalPackage(source, packed, sample.isPresent());
+        });
+    }
+
+    interface Packing<R> {
+        R run() throws IOException, PackingException;
+    }
+
+    /** Explains the failures of work on the source that is so named. */
+    static <R> R packing(String named, Packing<R> work) {
+        try {
+            return work.run();
         } catch (PackingException e) {
             throw new CliException(named + ": " + e.getMessage());
         } catch (AccessDeniedException e) {
             throw new CliException("no permission for " + e.getFile()
-                    + (Files.isDirectory(source) ? "; change that, or name it in .lazuliignore" : ""));
+                    + (Files.isDirectory(Path.of(named)) ? "; change that, or name it in .lazuliignore" : ""));
         } catch (NoSuchFileException e) {
             throw new CliException(e.getFile() + " has gone while " + named + " was packed; try again");
         } catch (IOException e) {
             throw new CliException("cannot pack " + named + ": " + e.getMessage());
         }
+    }
+
+    /** Whether it names a file or folder, and no sample. */
+    static boolean isOwnPath(String named) {
+        Path path = Path.of(named);
+        return Files.isRegularFile(path) || (!named.isEmpty() && Files.isDirectory(path)
+                && !SampleFiles.hasSetup(named) && SampleFiles.find(named).isEmpty());
     }
 
     /** A file goes before a sample of its name, and a sample before a folder. */
@@ -61,7 +79,8 @@ record LocalPackage(Path source, Packed packed, boolean isSample) implements Aut
         if (sample.isPresent() && folder) {
             console.note("'" + named + "' is the sample; write ./" + named + " for the folder.");
         } else if (sample.isEmpty() && !folder) {
-            throw new CliException("there is no file and no sample '" + named + "'; samples: " + SampleFiles.names());
+            throw new CliException("there is no file and no sample '" + named + "'; samples: " + SampleFiles.names()
+                    + (named.contains(":") ? "; for an image of a registry write --image " + named : ""));
         }
         return sample;
     }

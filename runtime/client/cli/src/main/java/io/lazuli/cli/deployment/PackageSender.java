@@ -1,16 +1,14 @@
 package io.lazuli.cli.deployment;
 
-import static io.lazuli.cli.admin.Patience.patiently;
-
 import io.lazuli.api.fabric.PackageApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Patience;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.Progress;
 import io.lazuli.kernel.files.FileDigest;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -46,7 +44,7 @@ final class PackageSender {
         String digest = digestOf(file);
         PackageApi.OfPackage request = new PackageApi.OfPackage(digest);
         try {
-            lookUp(admin, request);
+            Patience.ifReachable(() -> admin.call(PackageApi.FIND, request));
             return Optional.of(digest);
         } catch (AdminException e) {
             if (e.status() != NOT_FOUND) {
@@ -61,18 +59,6 @@ final class PackageSender {
         Objects.requireNonNullElse(stored.warnings(), List.<String>of())
                 .forEach(warning -> console.note("lazuli: warning: " + warning));
         return Optional.of(digest);
-    }
-
-    /** Waits for a cloud that is getting over the loss of a node, but not for one that is not there. */
-    private static void lookUp(AdminClient admin, PackageApi.OfPackage request) {
-        try {
-            admin.call(PackageApi.FIND, request);
-        } catch (AdminException e) {
-            if (e.status() != HttpURLConnection.HTTP_UNAVAILABLE) {
-                throw e;
-            }
-            patiently(() -> admin.call(PackageApi.FIND, request));
-        }
     }
 
     private static LongConsumer progress(Console console, String name, long totalBytes) {

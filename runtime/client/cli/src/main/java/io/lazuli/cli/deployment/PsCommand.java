@@ -12,6 +12,7 @@ import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.image.ImageText;
 import io.lazuli.cli.terminal.Age;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Cores;
@@ -67,6 +68,7 @@ public final class PsCommand extends CloudCommand {
             deployments.forEach(deployment -> BlobsText.of(deployment).forEach(console()::print));
         }
         if (!staged && name != null) {
+            deployments.forEach(deployment -> ImageText.of(deployment).forEach(console()::print));
             deployments.forEach(deployment -> PortsText.of(deployment).forEach(console()::print));
         }
         stopped.forEach(console()::print);

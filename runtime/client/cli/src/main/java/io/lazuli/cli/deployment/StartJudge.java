@@ -117,6 +117,10 @@ final class StartJudge {
 
     private String failure(Instance instance, long steadyMillis) {
         String error = instance.lastError();
+        if (instance.state().equals("Pending") && error.startsWith(Instance.AWAITS_ROLE)) {
+            // The role that it waits for is judged itself.
+            return "";
+        }
         return switch (instance.state()) {
             case "Ready", "Stopped" -> "";
             // A node that has died leaves it so, until the node is removed.

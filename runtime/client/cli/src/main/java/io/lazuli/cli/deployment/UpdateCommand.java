@@ -44,6 +44,10 @@ abstract class UpdateCommand extends CloudCommand {
     @Spec
     private CommandSpec spec;
 
+    final boolean printsJson() {
+        return json;
+    }
+
     /** Sends a change that can be repeated. */
     final <Q extends Record> int update(String name, Endpoint<Q, Accepted> endpoint, Q change) {
         return update(name, endpoint, change, () -> { });

@@ -62,6 +62,10 @@ public final class DevCommand extends CloudCommand {
     @Override
     public Integer call() throws InterruptedException {
         project = project.toAbsolutePath().normalize();
+        if (Files.isRegularFile(project) && project.toString().matches("(?is).*\\.(ya?ml|tar)")) {
+            throw new CliException("dev watches a folder, and builds no images; run 'lazuli deploy " + project
+                    + "' after each change, and 'lazuli logs -f NAME'");
+        }
         if (!Files.isDirectory(project)) {
             throw new CliException("there is no folder " + project + "; 'lazuli new NAME' writes a project");
         }

@@ -126,7 +126,10 @@ public record PackageRoutes(PackageSource packages, FabricService fabric) {
         Map<String, List<String>> roles = new LinkedHashMap<>();
         manifest.roles().forEach(role -> roles.put(role.name(),
                 Stream.concat(role.settings().keySet().stream(), role.requiredSettings().stream()).distinct().sorted().toList()));
-        return new PackageApi.DeclaredSettings(roles);
+        Map<String, List<String>> required = new LinkedHashMap<>();
+        manifest.roles().stream().filter(role -> !role.options().image().digest().isEmpty())
+                .forEach(role -> required.put(role.name(), role.requiredSettings().stream().sorted().toList()));
+        return new PackageApi.DeclaredSettings(roles, required.isEmpty() ? null : required);
     }
 
     private static void verify(Path file, String digest) {

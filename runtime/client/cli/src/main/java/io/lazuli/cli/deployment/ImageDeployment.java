@@ -1,0 +1,165 @@
+package io.lazuli.cli.deployment;
+
+import static io.lazuli.cli.admin.Patience.patiently;
+
+import io.lazuli.api.fabric.Deployment;
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.api.image.ImageApi;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Patience;
+import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.image.ImageOrigin;
+import io.lazuli.cli.image.RegistryImage;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Console;
+import io.lazuli.packing.Packed;
+import io.lazuli.packing.image.ImageLock;
+import java.net.HttpURLConnection;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Makes the package of an application with images, and brings those into the cloud. */
+final class ImageDeployment implements AutoCloseable {
+
+    private final ImageApplication application;
+    private final Console console;
+    private final Supplier<AdminClient> admin;
+    private final Map<String, ImageOrigin> origins = new TreeMap<>();
+    private Optional<Deployment> live = Optional.empty();
+    private ImageLock lock = ImageLock.NONE;
+    private ImageApplication.DefaultName target;
+
+    ImageDeployment(ImageApplication application, String registrySecret, CloudCommand command) {
+        this.application = application;
+        this.console = command.console();
+        this.admin = command::admin;
+        try {
+            open(registrySecret);
+        } catch (CliException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void open(String secret) {
+        List<String> pulled = new ArrayList<>();
+        application.references().forEach(reference -> application.archive(reference)
+                .ifPresentOrElse(archive -> origins.put(reference, archive), () -> pulled.add(reference)));
+        // One password must not reach several registries. With the suffix, a node takes only a secret that names its hosts.
+        boolean several = pulled.stream().map(reference -> RegistryImage.parse(reference).registry()).distinct().count() > 1;
+        String scoped = several && !secret.isEmpty() && !secret.contains("@") ? secret + "@*" : secret;
+        pulled.forEach(reference -> origins.put(reference, new RegistryImage(reference, scoped, console)));
+    }
+
+    /** Resolves the images, and stores nothing. The name is null unless the command gives one. */
+    LocalPackage pack(String name) {
+        resolve(name);
+        String conf = lock.addedTo(application.serviceConf(live, lock));
+        Packed packed = LocalPackage.packing(application.label(),
+                () -> application.files().pack(conf, Path.of(System.getProperty("java.io.tmpdir"))));
+        packed.file().toFile().deleteOnExit();
+        packed.notes().forEach(console::note);
+        return new LocalPackage(Path.of(name()), packed, false);
+    }
+
+    /** The {@code service.conf}, with the keys that would go beside it as comments. */
+    String preview(String name) {
+        if (application.needsLiveDeployment()) {
+            resolve(name);
+        }
+        Overrides beside = new Overrides(false);
+        addTo(beside);
+        return application.serviceConf(live, lock)
+                + beside.keys().stream().map(key -> "# Set by hand: " + key + "\n").collect(Collectors.joining());
+    }
+
+    private void resolve(String name) {
+        target = name == null ? application.defaultName() : new ImageApplication.DefaultName(name, false);
+        AdminClient client = admin.get();
+        ImageApi.Support support = found(() -> client.call(ImageApi.SUPPORT), Overrides::isOfEarlierRelease)
+                .orElseThrow(() -> new CliException("the cloud's version of Lazuli runs no images; upgrade it first"));
+        live = found(() -> client.call(DeploymentApi.SHOW, new OfDeployment(name())),
+                refusal -> refusal.status() == HttpURLConnection.HTTP_NOT_FOUND);
+        if (target.guessed() && live.isPresent() && !isSameApplication(live.get(), origins.keySet())) {
+            throw DeployCommand.wouldReplace(application.label(), live.get());
+        }
+        Map<String, ImageLock.Entry> entries = new TreeMap<>();
+        origins.forEach((reference, origin) -> entries.put(reference, origin.resolve(client, name(), support)));
+        lock = new ImageLock(entries);
+    }
+
+    private static <R> Optional<R> found(Supplier<R> request, Predicate<AdminException> absent) {
+        try {
+            return Optional.of(Patience.ifReachable(request));
+        } catch (AdminException e) {
+            if (absent.test(e)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Whether each live role has one of these images, in any version. */
+    static boolean isSameApplication(Deployment live, Set<String> references) {
+        Set<String> repositories = references.stream().map(ImageDeployment::repository).collect(Collectors.toSet());
+        return live.roles().stream()
+                .allMatch(role -> role.image() != null && repositories.contains(repository(role.image().reference())));
+    }
+
+    private static String repository(String reference) {
+        return reference.replaceFirst("@sha256:.*", "").replaceFirst(":[^/]*$", "")
+                .replaceFirst("^(docker\\.io/)?(library/)?", "");
+    }
+
+    String name() {
+        return target.name();
+    }
+
+    /** Another application may take a guessed name while the layers move. */
+    boolean mayReplace() {
+        return !target.guessed() || live.isPresent();
+    }
+
+    void addTo(Overrides given) {
+        application.addTo(given, live, admin);
+    }
+
+    void storeImages(Console told) {
+        AdminClient client = admin.get();
+        origins.forEach((reference, origin) -> {
+            ImageOrigin.Transfer transfer = origin.store(client, name());
+            console.clearProgress();
+            told.print(reference + " is " + lock.images().get(reference).digest() + ": " + transfer.text() + ".");
+        });
+    }
+
+    /** Names the volumes that the cloud has made of the images' {@code VOLUME} paths. */
+    void printVolumes(Console told) {
+        if (lock.images().values().stream().allMatch(image -> image.volumes().isEmpty())) {
+            return;
+        }
+        for (Deployment.Role role : patiently(() -> admin.get().call(DeploymentApi.SHOW, new OfDeployment(name()))).roles()) {
+            List<String> declared = Optional.ofNullable(role.image()).map(image -> lock.images().get(image.reference()))
+                    .map(ImageLock.Entry::volumes).orElse(List.of());
+            Stream.ofNullable(role.volumes()).flatMap(List::stream).filter(volume -> declared.contains(volume.path()))
+                    .forEach(volume -> told.print("The image's VOLUME " + volume.path() + " is the volume '" + volume.name()
+                            + "' of " + role.name() + "."));
+        }
+    }
+
+    @Override
+    public void close() {
+        origins.values().forEach(ImageOrigin::close);
+    }
+}
