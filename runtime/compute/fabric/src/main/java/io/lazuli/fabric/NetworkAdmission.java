@@ -5,7 +5,6 @@ import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.PublicPort;
-import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Tenancy;
 import io.lazuli.host.packages.NetworkConf;
 import io.lazuli.service.network.PortRange;
@@ -20,7 +19,9 @@ final class NetworkAdmission {
     /** On the shared network, other code could bypass what these keys promise. */
     static void requireNetwork(List<RoleSpec> roles, Tenancy tenancy) {
         roles.stream().filter(role -> role.needsNetwork() && !tenancy.network()).findFirst().ifPresent(role -> {
-            String key = keyOfNetwork(role.options());
+            NetworkOptions network = role.options().network();
+            String key = network.hasPorts() ? NetworkConf.PORTS
+                    : network.isPrivate() ? NetworkConf.PRIVATE : NetworkConf.CLIENT_NETWORKS;
             throw lacksNetwork("role '" + role.name() + "' has the key '" + key + "', which needs a project with its own network",
                     tenancy.project());
         });
@@ -34,14 +35,6 @@ final class NetworkAdmission {
                 .map(role -> "role '" + role.name() + "' is no image and shares the network of the nodes, so it and the images"
                         + " cannot call each other by their names; an owner of the cloud changes that with 'lazuli project set "
                         + tenancy.project() + " --network'").toList();
-    }
-
-    private static String keyOfNetwork(RoleOptions options) {
-        NetworkOptions network = options.network();
-        if (network.equals(NetworkOptions.NONE)) {
-            return options.image().anyPort() ? "any-port" : "aliases";
-        }
-        return network.hasPorts() ? NetworkConf.PORTS : network.isPrivate() ? NetworkConf.PRIVATE : NetworkConf.CLIENT_NETWORKS;
     }
 
     static FabricException lacksNetwork(String need, String project) {

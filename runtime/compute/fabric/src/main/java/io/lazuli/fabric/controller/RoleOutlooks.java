@@ -43,6 +43,10 @@ record RoleOutlooks(Fleet fleet, DeploymentState state) {
         if (state.stopped()) {
             return "its deployment is stopped; 'lazuli start " + role.deployment() + "' starts it";
         }
+        if (keys.isEmpty() && state.migrating().isPresent()
+                && state.roles().stream().noneMatch(current -> current.name().equals(role.role()))) {
+            return "it starts after the jobs of its update; 'lazuli ps " + role.deployment() + "' shows the progress";
+        }
         if (keys.isEmpty() && state.autoscaling().held()) {
             return "a budget has stopped it; 'lazuli budget' tells which";
         }

@@ -89,8 +89,7 @@ public record RoleSpec(
 
     /** Whether it has a key that only a project with its own network can honour. An image brings its own. */
     public boolean needsNetwork() {
-        return !options.hasImage() && (!options.network().equals(NetworkOptions.NONE) || options.image().anyPort()
-                || !options.image().aliases().isEmpty());
+        return !options.hasImage() && !options.network().equals(NetworkOptions.NONE);
     }
 
     /** The volumes that each of its instances has. A job has none of its own. */

@@ -31,7 +31,7 @@ final class RoleHosts {
         static RoleKey of(InstanceSpec spec) {
             return new RoleKey(spec.key().deployment(), spec.key().role(), spec.roleGeneration(), spec.packageDigest(),
                     spec.tenancy(), spec.tenure(), spec.secrets(),
-                    Optional.of(spec.copy()).filter(copy -> spec.options().hasTcpPorts(spec.kind())));
+                    Optional.of(spec.copy()).filter(copy -> spec.options().network().hasPorts()));
         }
         boolean hosts(InstanceSpec spec) {
             return inRoleHostOf(deployment, spec) && equals(of(spec));
