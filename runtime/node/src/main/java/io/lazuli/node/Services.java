@@ -34,6 +34,7 @@ import io.lazuli.gateway.service.NodePrivateGateway;
 import io.lazuli.gateway.service.NodeRelay;
 import io.lazuli.identity.service.NodeIdentity;
 import io.lazuli.identity.service.NodeIssuer;
+import io.lazuli.image.pull.NodeImagePulls;
 import io.lazuli.image.store.NodeImageStore;
 import io.lazuli.meter.service.NodeBilling;
 import io.lazuli.meter.usage.NodeUsage;
@@ -115,6 +116,7 @@ public final class Services {
                 new NodeEvents(),
                 new NodeCharts(),
                 new NodeEgress(),
+                new NodeImagePulls(),
                 new NodeNetworks(),
                 new NodeVolumes(),
                 new NodeUnsavedFiles(),

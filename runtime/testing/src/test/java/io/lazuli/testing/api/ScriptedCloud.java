@@ -134,6 +134,7 @@ final class ScriptedCloud implements AutoCloseable {
         ScriptedLostBlobs.routes().addTo(routes);
         ScriptedMasterKey.routes(script).addTo(routes);
         ScriptedSettings.routes(script).addTo(routes);
+        ScriptedPulls.addTo(routes);
         ScriptedNetworks.routes(script).addTo(routes);
         ScriptedVolumes.routes(script).addTo(routes);
         ScriptedProjects.routes(script).addTo(routes);

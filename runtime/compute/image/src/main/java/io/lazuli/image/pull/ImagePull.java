@@ -45,9 +45,6 @@ final class ImagePull {
         this.indexes = indexes;
         this.remote = remote;
         architectures = store.architectures();
-        if (architectures.isEmpty()) {
-            throw ApiException.busy("no compute node has reported its processor");
-        }
         image = reference.digest().isEmpty() ? resolve(remote.manifest(reference.tag())) : resolveDigest(reference.digest());
         checkSize();
     }

@@ -1,8 +1,11 @@
 package io.lazuli.image.pull;
 
+import io.lazuli.api.ApiException;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.image.store.ImageStore;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.net.client.OutsideClient;
+import io.lazuli.service.ClusterMembers;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.Service;
@@ -27,10 +30,19 @@ public final class NodeImagePulls implements Service {
                 node.require(SecretValues.class), node.require(ProjectEgress.class), node.require(OutsideClient.class)),
                 PullLimits.DEFAULT);
         node.closeBeforeActors(puller);
-        node.backup(ItemKind.REGISTRIES, new RegistryTransfer(node.documents(), node.formatLevel()));
+        node.backup(ItemKind.REGISTRIES, new RegistryTransfer(node.documents(), () -> requireLevel(node)));
         node.routes(routes -> {
-            new RegistryRoutes(node.documents(), node.formatLevel()).addTo(routes);
-            new PullRoutes(puller::poll, node.require(Projects.class)::of, node.formatLevel()).addTo(routes);
+            new RegistryRoutes(node.documents(), () -> requireLevel(node)).addTo(routes);
+            new PullRoutes(puller::poll, node.require(Projects.class)::of, () -> requireLevel(node)).addTo(routes);
         });
+    }
+
+    /** A cloud that has just been started or upgraded is about to reach the level. */
+    private static void requireLevel(ServiceContext node) {
+        if (!node.formatLevel().hasReached(FormatLevel.IMAGES)) {
+            throw new ClusterMembers(node.system()).allUnderstand(FormatLevel.IMAGES)
+                    ? ApiException.busy("the cloud has not reached format level " + FormatLevel.IMAGES + " yet")
+                    : ApiException.nodesTooOld("images and registries", FormatLevel.IMAGES);
+        }
     }
 }

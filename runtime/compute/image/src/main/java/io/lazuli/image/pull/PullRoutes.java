@@ -1,19 +1,21 @@
 package io.lazuli.image.pull;
 
 import io.lazuli.api.Answer;
-import io.lazuli.api.ApiException;
 import io.lazuli.api.Call;
 import io.lazuli.api.Resource;
 import io.lazuli.api.Routes;
 import io.lazuli.api.image.PullApi;
 import io.lazuli.image.store.ImageStore;
-import io.lazuli.kernel.FormatLevel;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** @param owners finds the project of a deployment */
-public record PullRoutes(Puller puller, Function<Resource, CompletionStage<Optional<String>>> owners, FormatLevel level) {
+/**
+ * The route of pulls.
+ *
+ * @param owners finds the project of a deployment
+ */
+public record PullRoutes(Puller puller, Function<Resource, CompletionStage<Optional<String>>> owners, Runnable requireLevel) {
 
     /** A request waits for the resolution and for the download, and needs time for the store. */
     private static final int WAITS_PER_REQUEST = 3;
@@ -25,9 +27,7 @@ public record PullRoutes(Puller puller, Function<Resource, CompletionStage<Optio
 
     public void addTo(Routes routes) {
         routes.answer(PullApi.PULL, (request, call) -> {
-            if (!level.hasReached(FormatLevel.IMAGES)) {
-                throw ApiException.nodesTooOld("images", FormatLevel.IMAGES);
-            }
+            requireLevel.run();
             call.note(ImagePuller.referenceOf(request) + (request.secret().isEmpty() ? ""
                     : " with the secret " + RegistrySecrets.nameIn(request.secret())));
             // The server limits the requests, and so these threads.

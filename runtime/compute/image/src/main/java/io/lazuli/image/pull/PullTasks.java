@@ -17,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Work that outlasts a request, each on a thread of its own. It ends when nobody asks for it any more. Any thread. */
 final class PullTasks implements AutoCloseable {
 
-    private static final Duration WATCH_INTERVAL = Duration.ofMillis(200);
+    private static final Duration WATCH_INTERVAL = Duration.ofSeconds(2);
 
     /** Requests share a task only if all of this is equal, so nobody gains from another's credentials or network. */
     record Key(String principal, String project, ImageReference reference, String secret) {}
@@ -113,9 +113,9 @@ final class PullTasks implements AutoCloseable {
         }
 
         private void watch() {
-            while (find(key).equals(Optional.of(this)) && System.nanoTime() - wantedUntilNanos < 0) {
+            do {
                 LockSupport.parkNanos(WATCH_INTERVAL.toNanos());
-            }
+            } while (find(key).equals(Optional.of(this)) && System.nanoTime() - wantedUntilNanos < 0);
             remove(this);
         }
     }

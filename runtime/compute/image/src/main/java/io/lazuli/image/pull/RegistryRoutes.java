@@ -3,7 +3,6 @@ package io.lazuli.image.pull;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Routes;
 import io.lazuli.api.image.RegistryApi;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.net.certificate.Pem;
 import io.lazuli.packing.image.ImageException;
 import io.lazuli.packing.image.ImageReference;
@@ -15,7 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 
 /** Shows and changes the owner's list of registries. */
-public record RegistryRoutes(Documents documents, FormatLevel level) {
+public record RegistryRoutes(Documents documents, Runnable requireLevel) {
 
     private static final int MAX_MIRRORED = 20;
 
@@ -33,9 +32,7 @@ public record RegistryRoutes(Documents documents, FormatLevel level) {
     }
 
     private CompletionStage<RegistryApi.Registries> change(UnaryOperator<RegistryList> change) {
-        if (!level.hasReached(FormatLevel.IMAGES)) {
-            throw ApiException.nodesTooOld("registries", FormatLevel.IMAGES);
-        }
+        requireLevel.run();
         return documents.update(RegistryList.DOCUMENT, text -> change.apply(RegistryList.read(text)).document())
                 .thenApply(text -> reply(Optional.of(text)));
     }

@@ -11,7 +11,6 @@ import io.lazuli.api.backup.RestoreOptions;
 import io.lazuli.api.backup.TransferJson;
 import io.lazuli.api.image.RegistryApi;
 import io.lazuli.kernel.Blocking;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
 import io.lazuli.service.documents.Documents;
@@ -20,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The list of registries, as one item without entries. A restore adds to the list, and replaces an entry only on request. */
-record RegistryTransfer(Documents documents, FormatLevel level) implements ItemTransfer {
+record RegistryTransfer(Documents documents, Runnable requireLevel) implements ItemTransfer {
 
     private static final String NAME = "list";
 
@@ -51,9 +50,6 @@ record RegistryTransfer(Documents documents, FormatLevel level) implements ItemT
 
     @Override
     public void check(Item item, RestoreOptions options) {
-        if (!level.hasReached(FormatLevel.IMAGES)) {
-            throw failed(ApiException.nodesTooOld("registries", FormatLevel.IMAGES));
-        }
         restored(Blocking.await(documents.read(RegistryList.DOCUMENT)), item, options);
     }
 
@@ -75,22 +71,20 @@ record RegistryTransfer(Documents documents, FormatLevel level) implements ItemT
         Blocking.await(documents.update(RegistryList.DOCUMENT, text -> restored(text, item, options)));
     }
 
-    private static String restored(Optional<String> document, Item item, RestoreOptions options) {
+    private String restored(Optional<String> document, Item item, RestoreOptions options) {
         RegistryList list = RegistryList.read(document);
         try {
+            requireLevel.run();
             for (RegistryApi.Registry saved : RegistryList.read(Optional.of(item.properties().path(NAME).asText())).entries()) {
                 if (options.replace() || list.named(saved.address()).isEmpty()) {
                     list = list.with(RegistryRoutes.checked(saved.address(), saved.options()));
                 }
             }
         } catch (ApiException e) {
-            throw failed(e);
+            throw new BackupException(
+                    e.status() == 503 ? BackupException.Reason.BUSY : BackupException.Reason.FAILED, e.getMessage());
         }
         return list.document();
-    }
-
-    private static BackupException failed(ApiException refusal) {
-        return new BackupException(BackupException.Reason.FAILED, refusal.getMessage());
     }
 
     @Override
