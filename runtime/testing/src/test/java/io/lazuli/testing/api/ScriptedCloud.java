@@ -137,6 +137,7 @@ final class ScriptedCloud implements AutoCloseable {
         ScriptedPulls.addTo(routes);
         ScriptedNetworks.routes(script).addTo(routes);
         ScriptedVolumes.routes(script).addTo(routes);
+        ScriptedImages.routes().addTo(routes);
         ScriptedProjects.routes(script).addTo(routes);
         new LinkRoutes(accounts, () -> null, clock).addTo(routes);
         new PartitionRoutes(storage.partitions(), storage.chunks(), placement::next).addTo(routes);

@@ -20,6 +20,7 @@ import io.lazuli.packing.image.ImageException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -42,8 +43,14 @@ record ImageBackup(ImageBlobs blobs, UploadReceipts receipts, ImageReferences re
     @Override
     public boolean areNeededBy(DeploymentState state) {
         return SavedDeployments.of(state).filter(saved -> !ImageReferences.ofRoles(state.roles()).isEmpty()
-                || (blobs.wereEverStored() && saved.versions().stream()
-                        .anyMatch(version -> !references.ofPackage(version.packageDigest()).isEmpty()))).isPresent();
+                || (blobs.wereEverStored() && saved.versions().stream().anyMatch(this::mayHaveImages))).isPresent();
+    }
+
+    /** An unreadable package fails its own item later. Here it would fail the list of all. */
+    private boolean mayHaveImages(HistoryEntry version) {
+        List<String> problems = new ArrayList<>();
+        return !ImageReferences.attempt(() -> references.ofPackage(version.packageDigest()), "the package", problems).isEmpty()
+                || !problems.isEmpty();
     }
 
     @Override

@@ -103,7 +103,8 @@ final class ImageReferences {
         return new DeploymentImages(state.name(), state.tenancy().project(), images, problems.stream().findFirst());
     }
 
-    private static <T> List<T> attempt(Supplier<List<T>> read, String what, List<String> problems) {
+    /** If bytes are lost or away, it adds a problem and returns nothing. */
+    static <T> List<T> attempt(Supplier<List<T>> read, String what, List<String> problems) {
         try {
             return read.get();
         } catch (StorageException e) {

@@ -16,14 +16,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Serves {@link ImageApi}. Each request has a virtual thread; the server limits their number. */
-record ImageRoutes(ImageStore store, ImageListing listing) {
+public record ImageRoutes(ImageStore store, Function<View, ImageApi.Images> listing) {
 
-    void addTo(Routes routes) {
+    public void addTo(Routes routes) {
         routes.serve(ImageApi.LIST,
-                (request, call) -> inBackground(() -> listing.visibleIn(new View(call.caller(), call.project(), Map.of()))));
+                (request, call) -> inBackground(() -> listing.apply(new View(call.caller(), call.project(), Map.of()))));
         routes.serve(ImageApi.SUPPORT, request -> CompletableFuture.completedStage(new ImageApi.Support(
                 store.architectures().stream().sorted().toList(), store.maxImageBytes(), ImageLimits.MAX_LAYERS)));
         routes.serve(ImageApi.MISSING, (request, call) -> inBackground(() -> missing(request.body().blobs(), call)));

@@ -57,7 +57,7 @@ public final class NodeImageStore implements Service {
         node.provide(ProjectData.class, resource -> resource.kind() != Resource.Kind.PROJECT
                 ? CompletableFuture.completedStage(null)
                 : CompletableFuture.runAsync(() -> receipts.ofProject(resource.name()).forEach(receipts::delete), node.blocking()));
-        node.routes(new ImageRoutes(store, new ImageListing(blobs, references))::addTo);
+        node.routes(new ImageRoutes(store, new ImageListing(blobs, references)::visibleIn)::addTo);
 
         long roundMillis = settings.unusedGraceMillis() / UnusedBlobs.ROUNDS_OF_GRACE;
         ImageCollector collector = new ImageCollector(blobs, receipts, references, node.warnings(), settings.uploadGraceMillis());
