@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.github.luben.zstd.Zstd;
 import io.lazuli.host.ids.TestIdSpaces;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
 import io.lazuli.testsupport.TestTar;
@@ -19,10 +20,12 @@ import java.util.List;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag(Area.CONTAINERS)
 @Needs({Prerequisite.BUBBLEWRAP, Prerequisite.USER_NAMESPACES})
 class LayerUnpackerTest extends LayerFixture {
 
@@ -100,7 +103,7 @@ class LayerUnpackerTest extends LayerFixture {
 
     @Test
     void aLayerBeyondALimitIsRefusedAndLeavesNothing() throws IOException {
-        shell("truncate -s 2G large; truncate -s 60G huge; tar -Scf large.tar large; tar -H pax -Scf huge.tar huge");
+        shell("truncate -s 1G large; tar -Scf large.tar large; truncate -s 60G huge; tar -c huge | head -c 1024 > huge.tar");
         assertRefused("too little free space", Files.readAllBytes(data.resolve("large.tar")));
         assertRefused("more than 48 GiB", Files.readAllBytes(data.resolve("huge.tar")));
         assertRefused("headers of more than", files("n".repeat(300_000)));
