@@ -14,6 +14,6 @@ public final class TeamCli implements CliService {
 
     @Override
     public List<ServiceCheck<?>> checks() {
-        return List.of(new AccessRules(), new NetworkRules());
+        return List.of(new AccessRules(), new NetworkRules(), new ImageNodeRules());
     }
 }

@@ -2,6 +2,7 @@ package io.lazuli.fabric.service.project;
 
 import io.lazuli.api.Caller;
 import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.image.ImageNodes;
 import io.lazuli.api.network.NetworkApi;
 import io.lazuli.fabric.account.AccountOwners;
 import io.lazuli.fabric.api.FabricService;
@@ -66,6 +67,8 @@ public final class NodeProjects implements Service {
         node.repeat(new Periodic.OnEveryNode("network-marker", UPKEEP_INTERVAL, marker::refresh));
         node.provide(Hooks.DiagnosisTopic.class,
                 new Hooks.DiagnosisTopic(NetworkApi.TOPIC, () -> NetworkFindings.of(projects, networks)));
+        node.provide(Hooks.DiagnosisTopic.class,
+                new Hooks.DiagnosisTopic(ImageNodes.TOPIC, () -> ImageNodeSurvey.of(projects, node.system())));
         node.metrics("projects", reconciler::sample);
         node.backup(ItemKind.PROJECT, new ProjectTransfer(projects, changes));
         node.backup(ItemKind.NETWORK, new CloudNetworkTransfer(projects, networks));
