@@ -78,6 +78,10 @@ class ConsoleIT {
     class Volumes extends VolumeTests {}
 
     @Nested
+    @Tag(Area.CONTAINERS)
+    class Images extends ImageTests {}
+
+    @Nested
     @Tag(Area.OPERATIONS)
     class Workflows extends WorkflowTests {}
 

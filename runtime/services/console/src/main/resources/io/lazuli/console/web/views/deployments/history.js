@@ -1,6 +1,6 @@
 import { badge, button, card, h, table, timeAgo } from '../../ui/index.js';
 import { rollBack } from './actions.js';
-import { capitalized, shortDigest, stateBadge } from './parts.js';
+import { capitalized, imageName, shortDigest, stateBadge } from './parts.js';
 
 const CAUSES = {
   deploy: 'Deploy', set: 'Change of settings', secret: 'New version of a secret', rollback: 'Rollback', stage: 'Staging',
@@ -17,7 +17,11 @@ export async function historyTab(view, live) {
     columns: [
       { title: 'Version', class: 'nowrap', cell: ({ version }) => [`Version ${version} `, standing(version)] },
       { title: 'Made by', cell: ({ cause }) => CAUSES[cause] ?? cause },
-      { title: 'Package', cell: ({ packageDigest }) => shortDigest(packageDigest) },
+      {
+        title: 'Package',
+        cell: ({ packageDigest, images = {} }) => [shortDigest(packageDigest),
+          ...Object.entries(images).map(([role, image]) => h('div', { class: 'muted small' }, `${role}: `, imageName(image)))],
+      },
       { title: 'When', class: 'nowrap', cell: ({ atMillis }) => timeAgo(atMillis) },
       {
         title: 'Outcome',

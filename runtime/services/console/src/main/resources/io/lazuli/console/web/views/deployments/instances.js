@@ -6,7 +6,7 @@ import { pagedTable } from '../../ui/paged-table.js';
 import { restart, scale } from './actions.js';
 import { blobsCard } from './blobs.js';
 import {
-  address, deploymentHref, entitiesHref, instanceName, isTroubled, projectOf, roleKind, stateBadge, workflowsHref,
+  address, deploymentHref, entitiesHref, imageName, instanceName, isTroubled, projectOf, roleKind, stateBadge, workflowsHref,
 } from './parts.js';
 import { isAsleep, scalingCards, setRule } from './scaling.js';
 
@@ -15,7 +15,11 @@ export async function instancesTab(view, live) {
   const roles = table({
     label: 'Roles', key: ({ name }) => name, empty: 'No roles yet',
     columns: [
-      { title: 'Role', cell: ({ name }) => h('span', { class: 'wrap' }, name) },
+      {
+        title: 'Role',
+        cell: ({ name, image }) =>
+          [h('span', { class: 'wrap' }, name), image && h('div', { class: 'muted small' }, imageName(image))],
+      },
       { title: 'Kind', cell: roleKind },
       { title: 'Ready', class: 'nowrap', cell: readyText },
       { title: 'Addresses', cell: ({ urls }) => urls?.length ? h('div', urls.map(url => h('div', address(url)))) : '–' },

@@ -20,6 +20,9 @@ const HINTS = {
   'sign-in-exempt': 'The paths that need no sign-in, such as /health,/public.',
   'sign-in-origins': 'The origins whose pages may call it with a token, such as https://app.example.org.',
   'start-timeout': 'How long an instance may take to become Ready, such as 10m.',
+  entrypoint: 'For an image: a list of words, such as ["/bin/app", "--quiet"].',
+  'health-check': 'For an image: off ignores its health check.',
+  'depends-on': 'The roles that must be Ready before this one starts, such as db,cache.',
   schedule: 'For a job: when it runs, such as 0 3 * * * or @daily.',
 };
 /** The key that the dialog offers first, by the kind of the role. */

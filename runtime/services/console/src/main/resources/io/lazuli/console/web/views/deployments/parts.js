@@ -1,7 +1,7 @@
 /** What several views of deployments show alike. */
 import { DEFAULT_PROJECT } from '../../access.js';
 import { href } from '../../links.js';
-import { badge, button, h, icon, notice, patch, sentence } from '../../ui/index.js';
+import { badge, button, h, icon, notice, patch, sentence, userText } from '../../ui/index.js';
 
 const SHOWN_DIGEST_CHARS = 12;
 const CODE = { site: 'static site', war: 'WAR' };
@@ -27,6 +27,9 @@ export const capitalized = word => word[0].toUpperCase() + word.slice(1);
 export const stateBadge = state => badge(state, TONES[state]);
 
 export const shortDigest = digest => h('code', { title: digest, class: 'nowrap' }, digest.slice(0, SHOWN_DIGEST_CHARS));
+
+export const imageName = ({ reference, digest }) =>
+  h('span', { class: 'wrap' }, userText(reference), ' ', shortDigest(digest.replace('sha256:', '')));
 
 export const isTroubled = instance => ['Cycling', 'Failed', 'Unhealthy', 'Unreachable'].includes(instance.state)
   || instance.state === 'Pending' && Boolean(instance.lastError);
