@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  */
 public record NodeNeeds(boolean sandbox, boolean network, Optional<Set<String>> architectures, boolean subordinateIds) {
 
+    /** Follows the name of a node in the reason why a copy waits. */
+    public static final String UNSUITED = " cannot run its sandbox: ";
+
     private static final String OF_IMAGE = "can run the image";
 
     public static NodeNeeds of(InstanceSpec spec) {
@@ -68,6 +71,11 @@ public record NodeNeeds(boolean sandbox, boolean network, Optional<Set<String>> 
             return sandboxProblem;
         }
         return network && !networkProblem.isEmpty() ? networkProblem : subordinateIds ? images.idsProblem() : "";
+    }
+
+    /** Whether this is the reason of a copy that waits because nodes cannot run it. */
+    public static boolean isUnmet(String reason) {
+        return reason.contains(UNSUITED) || reason.startsWith("no node " + OF_IMAGE);
     }
 
     /** Completes "no node …". */

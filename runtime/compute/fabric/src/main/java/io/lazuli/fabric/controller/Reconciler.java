@@ -92,7 +92,7 @@ public final class Reconciler {
         if (unsuited.size() < copies.size()) {
             copies.removeAll(unsuited);
             unsuited.forEach(spec ->
-                    cramped.put(spec.copy(), node.node().value() + " cannot run it: " + node.problem(NodeNeeds.of(spec))));
+                    cramped.put(spec.copy(), node.node().value() + NodeNeeds.UNSUITED + node.problem(NodeNeeds.of(spec))));
         }
     }
 

@@ -2,6 +2,7 @@ package io.lazuli.fabric.controller;
 
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
+import io.lazuli.fabric.api.NodeNeeds;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.fabric.deployment.DeploymentRequest;
@@ -35,7 +36,7 @@ final class UpdateEvaluator {
     static final long MIN_READY_AFTER_FAILURE_MILLIS = 15_000;
     /** After so long without a node, a copy does not hold up a version that has proved healthy elsewhere. */
     static final long MAX_UNPLACED_MILLIS = 30_000;
-    /** How long a copy may wait for memory or CPU, beside the time in which the copies of the step before stop. */
+    /** How long a copy may wait for memory, CPU or a node that can run its image, beside the stop of the step before. */
     static final long MAX_WITHOUT_ROOM_MILLIS = 60_000;
     /** How long a copy may be Failed because of a volume, such as one that is lost or above its size. */
     static final long MAX_VOLUME_FAILURE_MILLIS = 5_000;
@@ -152,7 +153,8 @@ final class UpdateEvaluator {
                 && (update.stage() == UpdateStage.REVERTING || provenRoles.contains(roleOf(copy)))) {
             return Verdict.UNPLACED;
         }
-        if (observation.whyUnplaced().startsWith(InstanceInfo.NO_ROOM)
+        boolean unsuited = copy.spec().options().hasImage() && NodeNeeds.isUnmet(observation.whyUnplaced());
+        if ((unsuited || observation.whyUnplaced().startsWith(InstanceInfo.NO_ROOM))
                 && healthMillis >= MAX_WITHOUT_ROOM_MILLIS + copy.spec().stopTimeoutMillis()) {
             return bad(copy, "could not be started", observation.whyUnplaced());
         }

@@ -148,7 +148,7 @@ final class VolumePlanner {
     private Optional<String> shortage(InstanceSpec spec, NodeId id) {
         ComputeNode node = nodes.get(id);
         if (!node.suits(nodeNeeds(spec))) {
-            return Optional.of(id.value() + " cannot run its sandbox: " + node.problem(nodeNeeds(spec)));
+            return Optional.of(id.value() + NodeNeeds.UNSUITED + node.problem(nodeNeeds(spec)));
         }
         if (room.mayRun(id, spec.key())) {
             return Optional.empty();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.ImageSamples;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.Rebalancing;
 import io.lazuli.fabric.api.Samples;
@@ -14,6 +15,8 @@ import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.VersionSpec;
+import io.lazuli.host.CatalogId;
+import io.lazuli.host.ImageSupport;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
@@ -59,6 +62,7 @@ final class SizedCloud {
         NodeCapacity capacity;
         Presence presence = Presence.AVAILABLE;
         String sandboxProblem = "";
+        ImageSupport images = ImageSamples.ABLE;
         boolean crashes;
         boolean hangs;
 
@@ -202,7 +206,8 @@ final class SizedCloud {
                 new ComputeNode(Samples.node(node.getKey()), node.getValue().faultDomain, node.getValue().presence, 0)).toList());
         machines.forEach((node, machine) -> fleet.report(new NodeReport(
                 Samples.node(node), machine.faultDomain, 1, 64, machine.ages.keySet().stream().map(machine::status).toList(),
-                drained.contains(Samples.node(node)), false, machine.sandboxProblem, machine.capacity)));
+                drained.contains(Samples.node(node)), false, machine.sandboxProblem, machine.capacity, CatalogId.UNKNOWN, "",
+                machine.images)));
     }
 
     private void check() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.api.HistoryEntry.Cause;
+import io.lazuli.fabric.api.ImageSamples;
 import io.lazuli.fabric.api.Rebalancing;
 import io.lazuli.fabric.api.Samples;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
@@ -110,6 +111,19 @@ class VolumePlacementTest {
 
         volumes.changeHomes(WIKI, VolumeHome::released);
         assertRunsOn(3);
+    }
+
+    @Test
+    void theVolumeOfAnImageNeverMovesToANodeWithoutSubordinateIds() {
+        volumes.add(WIKI, "data", "node-2");
+        List.of(1, 3).forEach(node -> cloud.machines.get(node).images = ImageSamples.WITHOUT_IDS);
+        cloud.deploy("wiki", ImageSamples.roles("web { kind = web, image = a, port = 80, volumes.data.path = /data }"));
+        cloud.drained.add(node(2));
+        assertMoves("NONE");
+        assertEquals("no node can run the image and keep the owners of its files; node-1: install uidmap",
+                cloud.fleet.plan().stuck().get(WIKI));
+        cloud.machines.get(3).images = ImageSamples.ABLE;
+        assertMoves("COPYING_AHEAD node-3");
     }
 
     @Test

@@ -25,6 +25,9 @@ import io.lazuli.fabric.deployment.DeploymentSnapshot;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.VersionSpec;
+import io.lazuli.host.ImageHealth;
+import io.lazuli.host.ImageOptions;
+import io.lazuli.host.ImageProcess;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
@@ -135,6 +138,16 @@ class FabricDurableSerializerTest {
     void rolesMayHaveOptionsAndTheDirectoryDrainedNodes() throws IOException {
         assertStoredAs("deployed-1-web", "deployed/1", new DeploymentEvent.Deployed("request-1", "ab", List.of(Samples.webRole("web", 2)), 5));
         assertStoredAs("directory-1-drained", "directory/1", DirectoryState.empty().apply(new DirectoryEvent.DrainChanged(Samples.node(2), true)));
+    }
+
+    @Test
+    void imagesKeepTheirStoredForm() throws IOException {
+        ImageOptions image = new ImageOptions("app:1", "sha256:a", Map.of("amd64", "sha256:b"), 80,
+                new ImageProcess(true, List.of("e"), "/app", "www", "SIGQUIT"), new ImageHealth(true, List.of("up"), 1, 2, 3, 4),
+                Map.of("/etc/a", "a"), true, List.of("w"), List.of("db"), List.of("log"), "c");
+        RoleSpec web = Samples.webRole("web", 2);
+        assertStoredAs("deployed-1-image", "deployed/1",
+                new DeploymentEvent.Deployed("request-1", "ab", List.of(web.withOptions(web.options().withImage(image))), 5));
     }
 
     @Test

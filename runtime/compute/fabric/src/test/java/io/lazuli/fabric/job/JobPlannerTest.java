@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.ImageSamples;
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.Readiness;
 import io.lazuli.fabric.api.Samples;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.Work;
@@ -14,6 +16,7 @@ import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.VersionSpec;
+import io.lazuli.host.ImageSupport;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
@@ -48,6 +51,41 @@ class JobPlannerTest {
     private JobCoordinatorState state = JobCoordinatorState.EMPTY;
     private JobView view;
     private long nowMillis = 1_000;
+
+    @Test
+    void aMigrationWaitsForItsRoundAndForItsDependencies() {
+        DeploymentState shop = changed(DeploymentState.absent("shop"), new DeploymentRequest.Deploy("first", "v1", List.of(
+                ImageSamples.roles("""
+                        init { kind = job, image = a }, db { kind = worker, image = a, depends-on = init }
+                        migrate { kind = job, image = a, depends-on = db }, app { kind = worker, image = a, depends-on = migrate }
+                        """)), Overrides.NONE));
+        Readiness firstRound = new Readiness(shop.revision(), Set.of(), Set.of());
+        seeImages(shop, firstRound);
+        report(State.SUCCEEDED);
+        assertStates(State.SUCCEEDED);
+        shop = changed(shop, new JobPlanner(state, view, nowMillis).plan().orElseThrow());
+        seeImages(shop, firstRound);
+        seeImages(shop, new Readiness(shop.revision(), Set.of("db"), Set.of()));
+        assertEquals("waiting for role 'db' to be Ready", view.shownResult(state.runs().getLast()).error());
+        seeImages(shop, new Readiness(shop.revision(), Set.of(), Set.of()));
+        assertStates(State.SUCCEEDED, State.RUNNING);
+    }
+
+    @Test
+    void theWordsOfARunReplaceTheCommandOfAnImage() {
+        RoleSpec db = ImageSamples.roles("db { kind = worker, image = a, entrypoint = e, command = c, volumes.d.path = /d }")[0];
+        seeImages(Samples.deployed("shop", db), new Readiness(1, Set.of(), Set.of()));
+        assertRefused("twice on one volume", start("db", "first"));
+        List<String> words = List.of("--check", "$(date)");
+        ask(new JobRequest.StartRun("db", "second", words));
+        after(0);
+        JobRun run = state.runs().getLast();
+        assertEquals(List.of(NODE), view.openNodes(run));
+        assertEquals(words, OneOffs.asAsked(run).arguments());
+        assertEquals(List.of(), run.order(view).arguments());
+        assertEquals(List.of("--check", "$$(date)"), run.role().options().command());
+        assertEquals(db.options().image(), run.role().options().image());
+    }
 
     @Test
     void timesThatPassDuringARunAreCaughtUpOnceAfterIt() {
@@ -349,6 +387,18 @@ class JobPlannerTest {
                 List.of(), "", 0, 0, List.of(), true, 0, 0, new JobOptions(schedule, "UTC", retries, overlap, 0)));
         view = new JobView(Samples.deployed("shop", job, Samples.webRole("web", 1), Samples.role("worker", 1)),
                 new JobCoordinators.Cloud(1, Set.of(NODE), Map.of(), List.of(NODE)));
+    }
+
+    private DeploymentState changed(DeploymentState deployment, DeploymentRequest request) {
+        return deployment.apply(deployment.decide(request, 9, nowMillis).event().orElseThrow());
+    }
+
+    private void seeImages(DeploymentState deployment, Readiness readiness) {
+        Map<NodeId, ImageSupport> nodes =
+                Map.of(NODE, ImageSamples.ABLE, Samples.node(2), ImageSamples.ARM, Samples.node(3), ImageSamples.WITHOUT_IDS);
+        view = new JobView(deployment, new JobCoordinators.Cloud(1, nodes.keySet(), Map.of(), List.copyOf(nodes.keySet()),
+                Set.of(), Set.of(), JobCoordinators.Grants.NONE, Map.of(), nodes, Map.of("shop", readiness)));
+        after(0);
     }
 
     private void setStopped(boolean stopped) {

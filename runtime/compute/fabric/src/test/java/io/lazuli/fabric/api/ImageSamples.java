@@ -1,0 +1,41 @@
+package io.lazuli.fabric.api;
+
+import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.host.ImageSupport;
+import io.lazuli.host.packages.InvalidPackageException;
+import io.lazuli.host.packages.PackageDescription;
+import io.lazuli.packing.image.ImageLock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Roles with the images {@code a} and {@code b} for amd64, and {@code c} for arm64. */
+public final class ImageSamples {
+
+    public static final ImageSupport ABLE = new ImageSupport("amd64", "", "");
+    public static final ImageSupport ARM = new ImageSupport("arm64", "", "");
+    public static final ImageSupport WITHOUT_RUNC = new ImageSupport("amd64", "install runc", "");
+    public static final ImageSupport WITHOUT_IDS = new ImageSupport("amd64", "", "install uidmap");
+
+    private static final ImageLock LOCK =
+            new ImageLock(Map.of("a", entry("a", "amd64"), "b", entry("b", "amd64"), "c", entry("c", "arm64")));
+
+    private ImageSamples() {}
+
+    /** @param conf what is within {@code roles} */
+    public static RoleSpec[] roles(String conf) {
+        try {
+            return new PackageDescription(LOCK.addedTo("roles {\n" + conf + "\n}"), Optional.empty(), false).manifest().roles()
+                    .stream().map(role -> new RoleSpec(role.name(), role.kind(), "", role.isolation(), role.memoryMib(),
+                            role.stopTimeoutMillis(), role.settings(), role.instances(), role.options()))
+                    .toArray(RoleSpec[]::new);
+        } catch (InvalidPackageException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static ImageLock.Entry entry(String digit, String architecture) {
+        String digest = "sha256:" + digit.repeat(64);
+        return new ImageLock.Entry(digest, Map.of(architecture, digest), List.of(), List.of());
+    }
+}
