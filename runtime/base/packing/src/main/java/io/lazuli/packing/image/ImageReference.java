@@ -48,7 +48,8 @@ public record ImageReference(String registry, String repository, String tag, Str
             }
         }
         String first = name.substring(0, Math.max(0, name.indexOf('/')));
-        boolean hasHost = first.equals("localhost") || !first.matches("[^.:A-Z]*");
+        // Docker also takes a word with a capital for a host. That is mostly a misspelt name, which is refused here.
+        boolean hasHost = first.equalsIgnoreCase("localhost") || first.contains(".") || first.contains(":");
         String registry = hasHost ? registryOf(first) : DOCKER_HUB;
         String path = hasHost ? name.substring(first.length() + 1) : name;
         String repository = registry.equals(DOCKER_HUB) && !path.contains("/") ? "library/" + path : path;

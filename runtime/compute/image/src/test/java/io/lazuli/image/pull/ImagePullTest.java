@@ -10,6 +10,7 @@ import io.lazuli.api.image.PullApi;
 import io.lazuli.image.store.ImageStore;
 import io.lazuli.net.client.Trust;
 import io.lazuli.packing.image.Digests;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.TestImage;
 import io.lazuli.testsupport.TestSeed;
 import io.lazuli.testsupport.TestTar;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ImagePullTest extends PullFixture {
@@ -93,6 +95,7 @@ class ImagePullTest extends PullFixture {
     }
 
     @Test
+    @Tag(Area.CONTAINERS)
     void aCutOrStalledLayerIsResumedWithOrWithoutRanges() {
         poll("", true, LONG.toMillis());
         startNode(Trust.PUBLIC_ROOTS, Duration.ofSeconds(1), LONG);
@@ -139,6 +142,7 @@ class ImagePullTest extends PullFixture {
     }
 
     @Test
+    @Tag(Area.CONTAINERS)
     void aDownloadThatNobodyFollowsEnds() throws InterruptedException {
         startNode(Trust.PUBLIC_ROOTS, LONG.multipliedBy(2), Duration.ZERO);
         registry.interceptor = request -> new CountDownLatch(request.isFor(LAYER) ? 1 : 0).await();
