@@ -55,8 +55,8 @@ class RegistryPullTest {
             cloud.command("registry", "add", address, "--http");
             assertRefused(cloud, address + "/shop:zstd", "without --http");
             cloud.command("registry", "add", address);
-            assertRefused(cloud, address + "/shop:zstd", "--ca FILE");
-            String listed = cloud.command("registry", "add", address, "--ca", file("ca.crt")).text();
+            assertRefused(cloud, address + "/shop:zstd", "--ca-file FILE");
+            String listed = cloud.command("registry", "add", address, "--ca-file", file("ca.crt")).text();
             String secret = "registry-auth." + address.replace(':', '_');
             assertRefused(cloud, address + "/shop:zstd", "lazuli secret set " + secret);
             cloud.command("secret", "set", secret, "--file", write("login", LOGIN + "\n"));

@@ -43,7 +43,7 @@ public final class RegistryCommand {
         private String address;
         @Option(names = "--http", description = "It speaks plain HTTP. Credentials then travel unencrypted.")
         private boolean http;
-        @Option(names = "--ca", paramLabel = "FILE", description = "Trust only the certificates in this file for it.")
+        @Option(names = "--ca-file", paramLabel = "FILE", description = "Trust only the certificates in this file for it.")
         private Path ca;
         @Option(names = "--mirror-of", paramLabel = "REGISTRY[=PATH]",
                 description = "Ask it in place of that registry, such as docker.io, perhaps below a path. May be repeated.")
@@ -59,7 +59,7 @@ public final class RegistryCommand {
             try {
                 return ca == null ? "" : Pem.of(Pem.certificatesOf(ca));
             } catch (IOException e) {
-                throw new CliException("--ca: " + e.getMessage());
+                throw new CliException("--ca-file: " + e.getMessage());
             }
         }
     }

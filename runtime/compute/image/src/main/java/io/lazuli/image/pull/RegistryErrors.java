@@ -35,7 +35,7 @@ final class RegistryErrors {
         }
         return new RegistryException(certificateFault(failure)
                 .map(fault -> "the certificate of " + origin + " is not trusted: " + reason(fault)
-                        + listing(origin, " --ca FILE") + " if it has a private CA")
+                        + listing(origin, " --ca-file FILE") + " if it has a private CA")
                 .orElseGet(() -> "the node gets no answer from " + origin + ": " + reason(failure)
                         + "; check that it runs, and that the nodes reach it without a proxy"));
     }

@@ -156,7 +156,7 @@ class PullAccessTest extends PullFixture {
         MockRegistry secure = unlisted(Optional.of(ca.issuer().issueToServer("localhost", Instant.now()))).push(IMAGE);
         cloud.reachable.putAll(Map.of("localhost", secure.socket(), "127.0.0.1", secure.socket()));
         reference = "localhost:" + registry.socket().getPort() + "/shop";
-        assertFails("--ca FILE");
+        assertFails("--ca-file FILE");
         startNode(new Trust(List.of(Files.writeString(directory.resolve("ca"), Pem.of(List.of(ca.root()))))), LONG, LONG);
         assertEquals(IMAGE.digest(), pull().digest());
         reference = secure.address() + "/shop";
