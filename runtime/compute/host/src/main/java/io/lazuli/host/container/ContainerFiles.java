@@ -58,7 +58,8 @@ public final class ContainerFiles {
                 "mount -n -t tmpfs -o mode=755,size=16m,nosuid,nodev stage " + STAGE, "cd " + STAGE,
                 "mkdir root sys " + quote(upper()) + " " + quote(directory.resolve("work")),
                 write("hosts", ownNames + "::1\tip6-localhost ip6-loopback\n"), write("hostname", hostname + "\n"),
-                write("resolv.conf", resolverConfiguration), "chown " + owner(0, 0) + " hosts hostname resolv.conf " + quote(upper()),
+                write("resolv.conf", resolverConfiguration),
+                "chown " + owner(0, 0) + " hosts hostname resolv.conf " + quote(upper()),
                 // The kernel refuses a sysfs if parts of the node's own are hidden. Most programs do without it.
                 "{ mount -n -t sysfs -o ro,nosuid,nodev,noexec sysfs sys || mkdir -p ." + CGROUPS + "; }");
         binds.put("/sys", STAGE + "/sys");
@@ -81,7 +82,8 @@ public final class ContainerFiles {
         shell.run("its layers cannot be mounted; that needs Linux 5.11, and a data directory on a file system such as ext4 or XFS",
                 "cd " + quote(layers.getFirst().getParent()),
                 "LIBMOUNT_FORCE_MOUNT2=always mount -n -t overlay -o userxattr,volatile,lowerdir=" + quote(lower)
-                        + ",upperdir=/proc/self/fd/3/upper,workdir=/proc/self/fd/3/work overlay " + ROOT + " 3<" + quote(directory),
+                        + ",upperdir=/proc/self/fd/3/upper,workdir=/proc/self/fd/3/work overlay " + ROOT
+                        + " 3<" + quote(directory),
                 "cd " + STAGE);
     }
 
@@ -107,7 +109,8 @@ public final class ContainerFiles {
         String source = quote(tree.toAbsolutePath() + "/" + inPackage);
         String point = stage(path);
         shell.run("'" + inPackage + "' of the package cannot be mounted",
-                "if [ -d " + source + " ]; then chmod -R a+rX " + source + " && mkdir " + point + "; else true >" + point + "; fi",
+                "if [ -d " + source + " ]; then chmod -R a+rX " + source + " && mkdir " + point
+                        + "; else true >" + point + "; fi",
                 "mount -n --bind " + source + " " + point, "mount -n -o remount,bind,ro " + point);
     }
 

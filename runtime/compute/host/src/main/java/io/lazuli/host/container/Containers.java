@@ -81,6 +81,8 @@ public final class Containers {
             SystemTool.require("runc", "runc");
             SystemTool.require("setpriv", "util-linux");
             SystemTool.require("mount", "mount");
+            SystemTool.require("bwrap", "bubblewrap");
+            SystemTool.require("tar", "tar");
             return IdSpace.get().exists() ? "" : IdSpace.get().problem();
         } catch (IOException e) {
             return e.getMessage();

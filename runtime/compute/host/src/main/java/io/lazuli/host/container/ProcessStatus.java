@@ -41,10 +41,16 @@ record ProcessStatus(String text) {
         return field("NSpid").endsWith("\t1");
     }
 
-    /** Whether it catches, blocks or ignores the signal. */
-    boolean expects(int signal) {
-        return Stream.of("SigCgt", "SigBlk", "SigIgn")
-                .anyMatch(mask -> new BigInteger("0" + field(mask), HEXADECIMAL).testBit(signal - 1));
+    boolean catches(int signal) {
+        return isIn("SigCgt", signal);
+    }
+
+    boolean blocksOrIgnores(int signal) {
+        return isIn("SigBlk", signal) || isIn("SigIgn", signal);
+    }
+
+    private boolean isIn(String mask, int signal) {
+        return new BigInteger("0" + field(mask), HEXADECIMAL).testBit(signal - 1);
     }
 
     private String field(String name) {

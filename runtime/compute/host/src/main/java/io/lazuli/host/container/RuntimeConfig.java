@@ -23,7 +23,8 @@ record RuntimeConfig(ImageLaunch launch, ImageUser user, boolean subordinateIds)
     private static final List<String> MASKED = List.of("/proc/acpi", "/proc/asound", "/proc/interrupts", "/proc/kcore",
             "/proc/keys", "/proc/latency_stats", "/proc/sched_debug", "/proc/scsi", "/proc/timer_list", "/proc/timer_stats",
             "/sys/devices/virtual/powercap", "/sys/firmware");
-    private static final List<String> READ_ONLY = List.of("/proc/bus", "/proc/fs", "/proc/irq", "/proc/sys", "/proc/sysrq-trigger");
+    private static final List<String> READ_ONLY =
+            List.of("/proc/bus", "/proc/fs", "/proc/irq", "/proc/sys", "/proc/sysrq-trigger");
     /** They look absent, so that libraries fall back. A filter cannot read the flags of {@code clone3}. */
     private static final List<String> ABSENT_CALLS = List.of("add_key", "bpf", "clone3", "io_uring_enter", "io_uring_register",
             "io_uring_setup", "keyctl", "perf_event_open", "request_key", "syslog", "userfaultfd");

@@ -23,16 +23,18 @@ final class StopSignal {
     /** By their numbers on Linux, from 1. */
     private static final List<String> NAMES = List.of(("HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM"
             + " STKFLT CHLD CONT STOP TSTP TTIN TTOU URG XCPU XFSZ VTALRM PROF WINCH IO PWR SYS").split(" "));
-    private static final Map<String, Integer> OTHER_NAMES = Map.of("", 0, "IOT", 6, "CLD", 17, "POLL", 29, "RTMIN", 34, "RTMAX", 64);
+    private static final Map<String, Integer> OTHER_NAMES =
+            Map.of("", 0, "IOT", 6, "CLD", 17, "POLL", 29, "RTMIN", 34, "RTMAX", 64);
     private static final Pattern FORM = Pattern.compile("(?:SIG)?([A-Z]+[12]?|)([+-]?[0-9]{1,2})?");
     private static final int MAX_NUMBER = 64;
-    /** One look proves nothing, because a process changes its masks as it runs. */
+    /** One look proves nothing, because a shell blocks all signals while it starts a command. */
     private static final int LOOKS = 3;
     private static final Duration SEND_TIMEOUT = Duration.ofSeconds(30);
 
     private final int number;
     private final ProcessHandle program;
-    private int looks;
+    private int looksExpected;
+    private int looksUnexpected;
     private boolean sent;
     private Optional<List<ProcessHandle>> descendants = Optional.empty();
 
@@ -57,23 +59,31 @@ final class StopSignal {
 
     /** To be called at intervals during the stop. Returns whether nothing is left to wait for. */
     boolean advance() throws IOException {
-        if (!sent && isExpected()) {
-            sent = true;
-            send(number, List.of(program));
-        } else if (!sent && ++looks == LOOKS) {
-            sent = true;
-            send(numberOf("STOP"), List.of(program));
-            descendants = Optional.of(program.descendants().toList());
-            send(number, descendants.get());
+        if (!sent) {
+            look();
         }
         return descendants.filter(all -> all.stream().map(ProcessStatus::of).noneMatch(ProcessStatus::isRunning)).isPresent();
     }
 
     /** Inits such as tini wait in {@code sigtimedwait}, which hides their mask. A sleep in an unknown place may be that too. */
-    private boolean isExpected() {
+    private void look() throws IOException {
         ProcessStatus status = ProcessStatus.of(program);
         String place = ProcessStatus.read(program, "wchan");
-        return status.expects(number) || place.contains("sigtimedwait") || (status.isSleeping() && place.length() <= 1);
+        if (status.catches(number) || place.contains("sigtimedwait")) {
+            looksExpected = LOOKS;
+        } else if (status.blocksOrIgnores(number) || (status.isSleeping() && place.length() <= 1)) {
+            looksExpected++;
+        } else {
+            looksUnexpected++;
+        }
+        sent = looksExpected == LOOKS || looksUnexpected == LOOKS;
+        if (looksExpected == LOOKS) {
+            send(number, List.of(program));
+        } else if (sent) {
+            send(numberOf("STOP"), List.of(program));
+            descendants = Optional.of(program.descendants().toList());
+            send(number, descendants.get());
+        }
     }
 
     private static void send(int signal, List<ProcessHandle> processes) throws IOException {

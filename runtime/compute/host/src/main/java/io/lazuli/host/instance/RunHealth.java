@@ -52,8 +52,8 @@ final class RunHealth {
         this.startTimeoutMillis = options.startTimeoutMillis() > 0 ? options.startTimeoutMillis() : settings.startTimeoutMillis();
         this.start = new Countdown(startTimeoutMillis);
         if (options.hasImage()) {
-            startProblem = "the program "
-                    + (kind == RoleKind.WEB ? "does not listen on its 'port' (" + options.image().webPort() + ")" : "has not begun");
+            startProblem = kind != RoleKind.WEB ? "the program has not begun"
+                    : "the program does not listen on its 'port' (" + options.image().webPort() + ")";
         } else if (options.command().isEmpty()) {
             startProblem = "its constructor or " + (kind == RoleKind.ACTOR ? "behavior" : "onStart") + " has not returned";
         } else {

@@ -20,6 +20,7 @@
  *     stranger. Without Linux' {@code /proc} the port must refuse connections before the start and accept them after it.
  * <li><b>A program inherits only a few of the node's variables</b> ({@code RoleEnvironment}). It runs as the node's user.
  * <li><b>In a {@code Sandbox} the shell runs below bubblewrap.</b> The script is read inside, so bubblewrap sees no setting.
+ * <li><b>An image has other processes</b> ({@code ImageProgram}, and the package {@code container}), but the same life cycle.
  * </ul>
  */
 package io.lazuli.host.program;

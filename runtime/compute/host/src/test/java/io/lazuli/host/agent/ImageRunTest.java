@@ -67,8 +67,8 @@ class ImageRunTest extends ImageFixture {
     void volumesAreSeededOnceAndBelongToTheImagesUser() throws IOException {
         needSubordinateIds();
         image.user("app");
-        options = options.withVolumes(new VolumeOptions(
-                List.of(new VolumeMount("a", "/usr/data/in/ner", 1 << 20), new VolumeMount("b", "/data", 1 << 20)), false, "", 0));
+        options = options.withVolumes(new VolumeOptions(List.of(
+                new VolumeMount("a", "/usr/data/in/ner", 1 << 20), new VolumeMount("b", "/data", 1 << 20)), false, "", 0));
         run("echo $(id -G) $HOME $(cat /data/seed) $(stat -c %u:%g:%a /data/ $LAZULI_VOLUME_A); rm -f /data/seed");
         assertLogged("102 8 /home/app seeded 7:8:770 101:102:755");
         stop();
@@ -97,7 +97,7 @@ class ImageRunTest extends ImageFixture {
     void filesOfThePackageAreReadOnlyForAnyUser() {
         image.user("app");
         files = Map.of("/etc/a b/conf.d", "conf", "/etc/site", "conf/site");
-        run("echo $(cat /etc/a*/conf.d/site /etc/site) $(touch /etc/a*/conf.d/new 2>&1)");
+        run("echo $(cat /etc/a*/conf.d/site /etc/site) $(touch '/etc/a b/conf.d/new' 2>&1)");
         assertLogged("packed packed", "Read-only file system");
     }
 
@@ -180,7 +180,8 @@ class ImageRunTest extends ImageFixture {
         image.entrypoint("sh", "-c", "echo in $PWD; exit $0").set("WorkingDir", "\"/new/place\"");
         TestProbe<JobProtocol.RunReport> answers = kit.createTestProbe();
         agent.tell(new JobProtocol.Sync("shop", 1, List.of(), answers.ref()));
-        JobProtocol.Order order = new JobProtocol.Order(1, answers.receiveMessage(PATIENCE).runnerId(), spec(), List.of("7"), false);
+        JobProtocol.Order order =
+                new JobProtocol.Order(1, answers.receiveMessage(PATIENCE).runnerId(), spec(), List.of("7"), false);
         agent.tell(new JobProtocol.Sync("shop", 1, List.of(order), answers.ref()));
         RunResult result = Stream.generate(() -> answers.receiveMessage(PATIENCE).runs().getFirst().result())
                 .filter(one -> one.state() == RunResult.State.FAILED).findFirst().orElseThrow();
