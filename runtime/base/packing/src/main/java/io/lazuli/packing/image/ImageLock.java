@@ -54,7 +54,8 @@ public record ImageLock(Map<String, Entry> images) {
 
         private String text() {
             return "{ digest = " + ConfigUtil.quoteString(digest) + ", manifests = " + block(manifests, ConfigUtil::quoteString)
-                    + ", volumes = " + volumes.stream().map(ConfigUtil::quoteString).toList() + ", ports = " + exposedPorts + " }";
+                    + ", volumes = " + volumes.stream().map(ConfigUtil::quoteString).toList()
+                    + ", ports = " + exposedPorts + " }";
         }
     }
 
@@ -145,7 +146,8 @@ public record ImageLock(Map<String, Entry> images) {
     }
 
     private static <T> String block(Map<String, T> values, Function<T, String> text) {
-        return values.entrySet().stream().map(entry -> ConfigUtil.quoteString(entry.getKey()) + " = " + text.apply(entry.getValue()))
+        return values.entrySet().stream()
+                .map(entry -> ConfigUtil.quoteString(entry.getKey()) + " = " + text.apply(entry.getValue()))
                 .collect(Collectors.joining(", ", "{ ", " }"));
     }
 

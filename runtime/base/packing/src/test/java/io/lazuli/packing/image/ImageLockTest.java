@@ -22,7 +22,8 @@ class ImageLockTest {
 
     @Test
     void aLockIsReadAsItWasWrittenAndReplacesAnEarlierOne() throws PackingException {
-        for (String conf : List.of("roles.web.image = \"a:1\" # end", "// JSON\n{\"roles\": {\"web\": {\"image\": \"a:1\"}}}\n")) {
+        for (String conf : List.of("roles.web.image = \"a:1\" # end",
+                "// JSON\n{\"roles\": {\"web\": {\"image\": \"a:1\"}}}\n")) {
             assertEquals(ImageLock.NONE, ImageLock.read(conf));
             for (int round = 0; round < 20; round++) {
                 ImageLock lock = oddLock();
