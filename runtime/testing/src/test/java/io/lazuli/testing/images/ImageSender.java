@@ -62,6 +62,8 @@ record ImageSender(AdminClient client, String deployment, Path scratch) {
                 new ImageLock.Entry(image.digest(), Map.of(TestImage.ARCHITECTURE, image.digest()), List.of(), List.of())));
         Path file = scratch.resolve("package.zip");
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            // Each package is new, and so makes a version.
+            zip.setComment(UUID.randomUUID().toString());
             zip.putNextEntry(new ZipEntry("service.conf"));
             zip.write(lock.addedTo("roles.web { kind = web, image = \"registry.invalid/app:1\", port = 80, instances = 0 }\n")
                     .getBytes(StandardCharsets.UTF_8));

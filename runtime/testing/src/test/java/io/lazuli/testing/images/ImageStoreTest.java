@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.image.ImageApi;
+import io.lazuli.fabric.api.FabricService;
 import io.lazuli.host.image.ImageSource;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.packing.image.Blob;
 import io.lazuli.service.Descriptor;
@@ -31,6 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -204,6 +207,27 @@ class ImageStoreTest {
 
         assertReadable(SECOND);
         assertFalse(red.client().call(ImageApi.LIST).images().getFirst().damaged());
+    }
+
+    @Test
+    @Order(8)
+    void aRunKeepsAnImageThatHasLeftTheHistory() throws IOException {
+        FabricService fabric = node.require(FabricService.class);
+        blue.send(OTHER);
+        blue.deploy(OTHER);
+        // So the run waits for a node.
+        Blocking.await(fabric.setDrained(new NodeId(NODE), true));
+        int run = Blocking.await(fabric.jobs().start("blog", "web", "once", List.of("/app"))).number();
+        blue.send(SECOND);
+        Supplier<List<ImageApi.Use>> uses = () -> blue.client().call(ImageApi.LIST).images().stream()
+                .filter(image -> image.digest().equals(OTHER.digest())).flatMap(image -> image.uses().stream()).toList();
+        while (uses.get().stream().anyMatch(use -> use.versions().contains(1))) {
+            blue.deploy(SECOND);
+        }
+        assertEquals(List.of(new ImageApi.Use("blog", "blue", List.of(), false)), uses.get());
+
+        Blocking.await(fabric.jobs().stop("blog", "web", run));
+        awaitStored(SECOND);
     }
 
     private static TestTar noise() {
