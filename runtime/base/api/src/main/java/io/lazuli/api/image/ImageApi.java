@@ -8,6 +8,7 @@ import io.lazuli.api.InQuery;
 import io.lazuli.api.Name;
 import io.lazuli.api.Named;
 import io.lazuli.api.Permission;
+import io.lazuli.api.Range;
 import io.lazuli.api.Target;
 import java.util.List;
 
@@ -54,7 +55,7 @@ public final class ImageApi {
 
     public record PutBlob(
             @InPath @Named(Name.DEPLOYMENT) String name, @InPath("sha256: and 64 hexadecimal digits") String digest,
-            @InQuery Long sizeBytes) {}
+            @InQuery @Range(max = 1L << 40) Long sizeBytes) {}
 
     public record PutManifest(@InPath @Named(Name.DEPLOYMENT) String name, @InBody(maxBytes = 4 << 20) byte[] manifest) {}
 

@@ -41,7 +41,7 @@ public record ImageRoutes(ImageStore store, Function<View, ImageApi.Images> list
     }
 
     private ImageApi.Blobs missing(List<ImageApi.BlobRef> asked, Call call) {
-        if (asked == null || asked.size() > ImageApi.MAX_ASKED_BLOBS || asked.stream().anyMatch(Objects::isNull)) {
+        if (asked.size() > ImageApi.MAX_ASKED_BLOBS || asked.stream().anyMatch(Objects::isNull)) {
             throw ApiException.invalid("'blobs' is a list of at most " + ImageApi.MAX_ASKED_BLOBS + " digests with sizes");
         }
         List<Blob> blobs = asked.stream().map(blob -> new Blob(blob.digest(), blob.sizeBytes())).toList();
