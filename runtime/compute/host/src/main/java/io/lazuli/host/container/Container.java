@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -46,10 +47,14 @@ public final class Container implements AutoCloseable {
         network.lost().thenRun(this::kill);
     }
 
-    /** The first step. */
-    public ContainerFiles mount(UnpackedImage image, InstanceKey key, ImageOptions options, String resolverConfiguration)
-            throws IOException {
-        files = new ContainerFiles(shell, directory, image, key, options, resolverConfiguration);
+    /**
+     * The first step.
+     *
+     * @param ownNames lead to the container itself, as its host name does
+     */
+    public ContainerFiles mount(UnpackedImage image, InstanceKey key, ImageOptions options, List<String> ownNames,
+            String resolverConfiguration) throws IOException {
+        files = new ContainerFiles(shell, directory, image, key, options, ownNames, resolverConfiguration);
         return files;
     }
 

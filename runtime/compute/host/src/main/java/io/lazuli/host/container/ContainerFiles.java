@@ -46,18 +46,18 @@ public final class ContainerFiles {
 
     /** @param directory the run's; it is empty */
     ContainerFiles(ContainerShell shell, Path directory, UnpackedImage image, InstanceKey key, ImageOptions options,
-            String resolverConfiguration) throws IOException {
+            List<String> ownNames, String resolverConfiguration) throws IOException {
         this.shell = shell;
         this.root = new ImageRoot(shell, ROOT);
         this.directory = directory;
         String name = key.role() + "-" + key.index();
         this.hostname = name.substring(Math.max(0, name.length() - MAX_HOSTNAME_CHARS));
-        String ownNames = Stream.concat(Stream.of("localhost", hostname, key.role()), options.aliases().stream())
+        String hosts = Stream.concat(Stream.of("localhost", hostname), ownNames.stream())
                 .map(own -> "127.0.0.1\t" + own + "\n").collect(Collectors.joining());
         shell.run("its files cannot be prepared",
                 "mount -n -t tmpfs -o mode=755,size=16m,nosuid,nodev stage " + STAGE, "cd " + STAGE,
                 "mkdir root sys " + quote(upper()) + " " + quote(directory.resolve("work")),
-                write("hosts", ownNames + "::1\tip6-localhost ip6-loopback\n"), write("hostname", hostname + "\n"),
+                write("hosts", hosts + "::1\tip6-localhost ip6-loopback\n"), write("hostname", hostname + "\n"),
                 write("resolv.conf", resolverConfiguration),
                 "chown " + owner(0, 0) + " hosts hostname resolv.conf " + quote(upper()),
                 // The kernel refuses a sysfs if parts of the node's own are hidden. Most programs do without it.

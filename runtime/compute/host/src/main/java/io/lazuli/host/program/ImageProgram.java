@@ -39,6 +39,8 @@ final class ImageProgram implements Program {
     private volatile Optional<ContainerHealth> health = Optional.empty();
     /** The node's own, in the run's network. */
     private List<ProcFiles.Listener> earlierListeners = List.of();
+    /** A listener at one of these is no sign of a wrong web port. */
+    private List<Integer> expectedPorts = List.of();
 
     ImageProgram(Context run) {
         this.run = run;
@@ -53,8 +55,10 @@ final class ImageProgram implements Program {
                 NetworkNamespace network = code.openNetwork(admission);
                 Container container = new Container(network, code.place().makeWorkDirectory().toAbsolutePath())) {
             preparing = Optional.of(container);
-            ContainerFiles files = container.mount(image, code.key(), options, network.resolverConfiguration());
+            ContainerFiles files = container.mount(image, code.key(), options, ownNames(), network.resolverConfiguration());
             ImageLaunch launch = launch(image.config(), files, admission);
+            List<Integer> exposed = image.config().exposedPorts();
+            expectedPorts = exposed.contains(options.webPort()) ? exposed : List.of(options.webPort());
             furnish(files);
             run.volumes().attach(files, run.log());
             if (code.place().port() != 0) {
@@ -64,6 +68,12 @@ final class ImageProgram implements Program {
         } finally {
             run.volumes().release();
         }
+    }
+
+    /** For a run, the names of its role lead to the role's instances. */
+    private List<String> ownNames() {
+        return code.kind() == RoleKind.JOB ? List.of()
+                : Stream.concat(Stream.of(code.key().role()), options.aliases().stream()).toList();
     }
 
     private ImageLaunch launch(ImageConfig image, ContainerFiles files, RunIdentity.Admission admission) {
@@ -135,7 +145,7 @@ final class ImageProgram implements Program {
 
     @Override
     public Optional<String> portHint(Processes processes) {
-        List<String> others = listeners(processes).map(ProcFiles.Listener::port).filter(port -> port != options.webPort())
+        List<String> others = listeners(processes).map(ProcFiles.Listener::port).filter(port -> !expectedPorts.contains(port))
                 .distinct().sorted().map(String::valueOf).toList();
         return others.isEmpty() ? Optional.empty() : Optional.of("the program listens on port " + String.join(", ", others)
                 + "; it is Ready only when it listens on port " + options.webPort() + ", see the key 'port'");

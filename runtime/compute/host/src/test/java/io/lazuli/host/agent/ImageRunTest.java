@@ -112,7 +112,8 @@ class ImageRunTest extends ImageFixture {
     void aStartSaysWhatItWaitsFor() {
         store = new CompletableFuture<>();
         kind = RoleKind.WEB;
-        start("httpd -p 9000; trap 'httpd -p $PORT' TERM" + WAIT);
+        image.set("ExposedPorts", "{\"2222/tcp\": {}, \"8080/tcp\": {}}");
+        start("httpd -p 2222; httpd -p 9000; trap 'httpd -p $PORT' TERM" + WAIT);
         await(KEY, status -> status.lastError().equals("waiting for the layers of its image"));
         image.set("StopSignal", "\"SIGKILL\"");
         store.complete(null);
@@ -177,7 +178,8 @@ class ImageRunTest extends ImageFixture {
     @Test
     void aJobGetsItsArgumentsAndKeepsItsExitCode() {
         kind = RoleKind.JOB;
-        image.entrypoint("sh", "-c", "echo in $PWD; exit $0").set("WorkingDir", "\"/new/place\"");
+        image.entrypoint("sh", "-c", "echo in $PWD, $(grep -cE 'main$|my_alias' /etc/hosts) names of its role; exit $0")
+                .set("WorkingDir", "\"/new/place\"");
         TestProbe<JobProtocol.RunReport> answers = kit.createTestProbe();
         agent.tell(new JobProtocol.Sync("shop", 1, List.of(), answers.ref()));
         JobProtocol.Order order =
@@ -186,7 +188,7 @@ class ImageRunTest extends ImageFixture {
         RunResult result = Stream.generate(() -> answers.receiveMessage(PATIENCE).runs().getFirst().result())
                 .filter(one -> one.state() == RunResult.State.FAILED).findFirst().orElseThrow();
         assertEquals(7, result.exitCode(), result.toString());
-        assertTrue(result.toString().contains("in /new/place"), result.toString());
+        assertTrue(result.toString().contains("in /new/place, 0 names of its role"), result.toString());
     }
 
     private void check(String script, long timeoutMillis) {
