@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +21,8 @@ public final class PackageDraft {
     private static final Pattern ARCHIVE = Pattern.compile("\\.{0,2}/.*", Pattern.DOTALL);
     private static final Set<String> PRIVATE_NAMES = Set.of(".git", ".env");
 
-    private final Tree tree = new Tree();
+    private final Set<String> archives = new HashSet<>();
+    private Tree tree = new Tree();
     private String confPath = RoleFinder.SERVICE_CONF;
     private List<String> notes = List.of();
 
@@ -52,12 +54,14 @@ public final class PackageDraft {
         PackageDraft draft = new PackageDraft();
         draft.confPath = confPath(folder).orElse(RoleFinder.SERVICE_CONF);
         draft.notes = selection.note().stream().toList();
-        selection.tree().walk((path, item) -> {
-            if (!archives.contains(path)) {
-                draft.tree.add(path, item);
-            }
-        });
+        draft.tree = selection.tree();
+        archives.forEach(draft::leaveOutArchive);
         return draft;
+    }
+
+    /** Keeps an archive or layout out of the package, even if a directory above it is added. */
+    public void leaveOutArchive(String path) {
+        archives.add(path + "/");
     }
 
     /** Adds a file or directory, whatever {@code .lazuliignore} says. Returns the names within it that stay out. */
@@ -103,6 +107,12 @@ public final class PackageDraft {
     /** @param scratch as for {@link Packer#pack} */
     public Packed pack(String serviceConf, Path scratch) throws IOException, PackingException {
         addText(confPath, serviceConf);
-        return Packer.write(tree, notes, scratch);
+        Tree packed = new Tree();
+        tree.walk((path, item) -> {
+            if (archives.stream().noneMatch((path + "/")::startsWith)) {
+                packed.add(path, item);
+            }
+        });
+        return Packer.write(packed, notes, scratch);
     }
 }

@@ -42,7 +42,7 @@ public final class ComposeFile {
         graph = new ServiceGraph(services, folder.diagnostics());
     }
 
-    public static boolean hasItsExtension(Path file) {
+    public static boolean isYaml(Path file) {
         return EXTENSION.matcher(file.toString()).find();
     }
 
@@ -95,6 +95,7 @@ public final class ComposeFile {
                     .map(YamlValue::text).toList();
             if (own.isEmpty() || profiles.contains("*") || !Collections.disjoint(own, profiles)) {
                 services.put(service.key(), new ComposeService(service, new ServiceMounts(top, files)));
+                service.get("image").filter(image -> PackageDraft.namesArchive(image.text())).ifPresent(files::leaveOutArchive);
             } else {
                 off.add(service.key());
                 service.ignore("it needs --profile " + own.getFirst());

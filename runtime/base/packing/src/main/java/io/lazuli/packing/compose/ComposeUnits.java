@@ -32,7 +32,8 @@ final class ComposeUnits {
         if (parts.isEmpty() || parts.getLast().end() != text.length()) {
             throw value.refusal("must be a duration such as 10s or 1m30s");
         }
-        return Math.round(parts.stream().mapToDouble(part -> Double.parseDouble(part.group(1)) * MILLIS.get(part.group(2))).sum());
+        return Math.round(parts.stream()
+                .mapToDouble(part -> Double.parseDouble(part.group(1)) * MILLIS.get(part.group(2))).sum());
     }
 
     /** As a {@code service.conf} writes it. */

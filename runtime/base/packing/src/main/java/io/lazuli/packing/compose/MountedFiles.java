@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 /** Puts the files that services mount into the package. Only what lies in the folder of the compose file gets in. */
 final class MountedFiles {
 
+    private static final Path IN_PACKAGE = Path.of("files");
     private static final Set<String> PLACEHOLDERS = Set.of(".gitkeep", ".keep", ".gitignore", ".DS_Store");
 
     private final PackageDraft draft = new PackageDraft();
@@ -36,7 +37,7 @@ final class MountedFiles {
                         ? ", and files are sent along read-only; data that the service writes needs " + volume
                         : "; create it, or correct the path"));
             }
-            String packagePath = Path.of("files").resolve(directory.toRealPath().relativize(path.toRealPath())).toString();
+            String packagePath = IN_PACKAGE.resolve(directory.toRealPath().relativize(path.toRealPath())).toString();
             draft.add(packagePath, path).forEach(name -> entry.warn(name + " in " + source + " is left out"));
             return packagePath;
         } catch (PackingException e) {
@@ -44,6 +45,11 @@ final class MountedFiles {
         } catch (IOException e) {
             throw entry.line().refusal("cannot read " + e.getMessage() + "; change its permissions, or use " + volume);
         }
+    }
+
+    void leaveOutArchive(YamlValue image) {
+        Path path = image.folder().resolve(image.text(), image.line()).toAbsolutePath().normalize();
+        draft.leaveOutArchive(IN_PACKAGE.resolve(image.folder().directory().relativize(path)).toString());
     }
 
     String addText(YamlValue entry, String packagePath, String text) {

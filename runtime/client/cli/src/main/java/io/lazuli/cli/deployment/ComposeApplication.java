@@ -69,6 +69,11 @@ final class ComposeApplication implements ImageApplication {
     }
 
     @Override
+    public boolean succeeds(String role) {
+        return compose.settings().containsKey(role);
+    }
+
+    @Override
     public List<String> references() {
         return LocalPackage.packing(label(), () -> ImageLock.references(compose.serviceConf(chosen)));
     }

@@ -27,7 +27,7 @@ sealed interface ImageApplication permits SingleImage, ComposeApplication, Image
     static Optional<ImageApplication> find(
             ImageFlags.Arguments given, ImageFlags flags, Map<String, String> environment, Console console) {
         Optional<Path> path = Optional.ofNullable(given.source()).filter(LocalPackage::isOwnPath).map(Path::of);
-        boolean compose = path.filter(Files::isRegularFile).filter(ComposeFile::hasItsExtension).isPresent();
+        boolean compose = path.filter(Files::isRegularFile).filter(ComposeFile::isYaml).isPresent();
         if (!compose) {
             flags.refuse(ImageFlags.OF_COMPOSE, "a compose file, as in 'lazuli deploy compose.yaml'");
             Optional<ImageApplication> single = given.source() == null
@@ -39,7 +39,7 @@ sealed interface ImageApplication permits SingleImage, ComposeApplication, Image
         }
         String purpose = "one image, and '" + given.source() + "' " + (path.isEmpty()
                 ? "is no file; write --image REFERENCE [-- COMMAND] for one of a registry" : "is no archive of one");
-        flags.refuse(ImageFlags.OF_IMAGE, compose ? "one image; a compose file has --web SERVICE:PORT and its own keys" : purpose);
+        flags.refuse(ImageFlags.OF_IMAGE, compose ? "one image; a compose file takes --web SERVICE:PORT" : purpose);
         if (!given.command().isEmpty()) {
             throw new CliException("a command after -- is only for " + purpose);
         }
@@ -51,6 +51,11 @@ sealed interface ImageApplication permits SingleImage, ComposeApplication, Image
     String label();
 
     DefaultName defaultName();
+
+    /** Whether it has a successor for this live role. */
+    default boolean succeeds(String role) {
+        return true;
+    }
 
     /** The values of its {@code image} keys. */
     List<String> references();

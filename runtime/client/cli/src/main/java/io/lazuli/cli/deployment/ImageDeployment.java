@@ -91,7 +91,7 @@ final class ImageDeployment implements AutoCloseable {
                 .orElseThrow(() -> new CliException("the cloud's version of Lazuli runs no images; upgrade it first"));
         live = found(() -> client.call(DeploymentApi.SHOW, new OfDeployment(name())),
                 refusal -> refusal.status() == HttpURLConnection.HTTP_NOT_FOUND);
-        if (target.guessed() && live.isPresent() && !isSameApplication(live.get(), origins.keySet())) {
+        if (target.guessed() && live.isPresent() && !isSameApplication(live.get())) {
             throw DeployCommand.wouldReplace(application.label(), live.get());
         }
         Map<String, ImageLock.Entry> entries = new TreeMap<>();
@@ -110,11 +110,11 @@ final class ImageDeployment implements AutoCloseable {
         }
     }
 
-    /** Whether each live role has one of these images, in any version. */
-    static boolean isSameApplication(Deployment live, Set<String> references) {
-        Set<String> repositories = references.stream().map(ImageDeployment::repository).collect(Collectors.toSet());
-        return live.roles().stream()
-                .allMatch(role -> role.image() != null && repositories.contains(repository(role.image().reference())));
+    /** Whether each live role stays and has one of the images, in any version. */
+    private boolean isSameApplication(Deployment existing) {
+        Set<String> repositories = origins.keySet().stream().map(ImageDeployment::repository).collect(Collectors.toSet());
+        return existing.roles().stream().allMatch(role -> application.succeeds(role.name()) && role.image() != null
+                && repositories.contains(repository(role.image().reference())));
     }
 
     private static String repository(String reference) {
@@ -133,6 +133,8 @@ final class ImageDeployment implements AutoCloseable {
 
     void addTo(Overrides given) {
         application.addTo(given, live, admin);
+        lock.images().values().stream().flatMap(image -> image.volumes().stream())
+                .forEach(path -> given.keys().replaceAll(key -> VolumeFlags.forImageVolume(key, path)));
     }
 
     void storeImages(Console told) {

@@ -2,6 +2,7 @@ package io.lazuli.cli.deployment;
 
 import io.lazuli.api.Name;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.packing.image.ImageLock;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -81,7 +82,7 @@ final class VolumeFlags {
 
     /** The name has all parts of the path, so that {@code a/data} and {@code b/data} are two volumes. */
     private static String entryOfPath(String path) {
-        String words = path.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
+        String words = wordsOf(path);
         if (path.matches("[./]+")) {
             throw new CliException("'" + path + "' cannot be a volume; name a directory within the package, such as data");
         }
@@ -90,6 +91,16 @@ final class VolumeFlags {
                     + MAX_NAME_CHARS + " characters: a-z, 0-9 and inner hyphens");
         }
         return Overrides.ALL_ROLES + ".volumes." + words;
+    }
+
+    private static String wordsOf(String path) {
+        return path.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
+    }
+
+    /** Lets {@code --no-volume PATH} find the volume of an image's {@code VOLUME}, whose name may end with a checksum. */
+    static String forImageVolume(String key, String path) {
+        String block = Overrides.ALL_ROLES + ".volumes.";
+        return key.equals(block + wordsOf(path) + "=off") ? block + ImageLock.volumeName(path) + "=off" : key;
     }
 
     private static void put(Map<String, String> keys, String key, String value) {

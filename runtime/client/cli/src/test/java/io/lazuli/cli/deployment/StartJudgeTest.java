@@ -120,6 +120,12 @@ class StartJudgeTest {
     }
 
     @Test
+    void theWaitForAnotherRoleHasNoLimitOfItsOwn() {
+        assertEquals(OPEN, look(0, "Pending", 0, Instance.AWAITS_ROLE + "db'"));
+        assertEquals(OPEN, look(StartJudge.MAX_UNSTARTED_MILLIS, "Pending", 0, Instance.AWAITS_ROLE + "db'"));
+    }
+
+    @Test
     void anInstanceThatNeverStopsEndsTheWait() {
         assertEquals(OPEN, look(0, "Stopping", 0, ""));
         assertEquals("app/0 has not stopped on node-1", why(look(StartJudge.MAX_UNSTARTED_MILLIS, "Stopping", 0, "")));

@@ -1,0 +1,207 @@
+package io.lazuli.packing.compose;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.lazuli.packing.Packed;
+import io.lazuli.testsupport.TestSeed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ComposeFileTest {
+
+    @TempDir
+    Path folder;
+
+    private Path write(String name, String text) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
+        return Files.writeString(folder.resolve(name), text);
+    }
+
+    private ComposeFile read(String text, String... profiles) throws Exception {
+        return ComposeFile.read(write("compose.yaml", text), Map.of("OF_SHELL", "shell"), List.of(profiles));
+    }
+
+    private static Config roles(ComposeFile file) {
+        return ConfigFactory.parseString(file.serviceConf(Optional.of(new ComposeFile.Web("my-app", 80)))).getConfig("roles");
+    }
+
+    private void assertLines(List<String> lines, String... beginnings) {
+        assertEquals(beginnings.length, lines.size(), lines::toString);
+        for (int i = 0; i < beginnings.length; i++) {
+            assertTrue(lines.get(i).startsWith(folder.resolve("compose.yaml") + ":" + beginnings[i]), lines.get(i));
+        }
+    }
+
+    private void assertRefused(String text, String... beginnings) {
+        assertLines(assertThrows(ComposeException.class, () -> read(text)).getMessage().lines().toList(), beginnings);
+    }
+
+    @Test
+    void eachServiceBecomesARoleAndOnlyOneIsPublic() throws Exception {
+        ComposeFile file = read("\uFEFF" + """
+                name: My_Shop
+                x-base: &base {image: "shop:1", user: nobody}
+                services:
+                  my_app:
+                    user: "7:7"
+                    <<: [*base, {image: other, working_dir: /srv}]
+                    command: sh -c 'echo $$(date) "$$HOME"'
+                    deploy: {replicas: 2, resources: {limits: {cpus: "0.5", memory: 1.5g}}}
+                    depends_on: {migrate: {condition: service_completed_successfully}}
+                    links: ["db:sql"]
+                  migrate:
+                    <<: *base
+                    entrypoint: ""
+                    depends_on: {db: {condition: service_healthy}}
+                  db:
+                    image: postgres
+                    container_name: Shop_DB
+                    stop_grace_period: 1m30s
+                    stop_signal: SIGINT
+                    healthcheck: {test: pg_isready || exit 1, start_period: 1.5s, retries: 5}
+                    environment: {MODE: 010, a.b: yes}
+                    volumes: [{type: volume, source: db_data, target: /var/db/}, /cache]
+                volumes: {db_data: }
+                """.replace("\n", "\r\n"));
+        assertEquals(Optional.of("my-shop"), file.name());
+        assertEquals(List.of(), file.warnings());
+        assertEquals(ConfigFactory.parseString("""
+                my-app { kind = web, port = 80, routes = ["/"], image = "shop:1", instances = 2, any-port = true, user = "7:7"
+                  aliases = [my_app], command = [sh, "-c", "echo $$(date) \\"$HOME\\""], working-directory = /srv
+                  stop-timeout = 10s, resources { cpu = 500m, memory = 1536M }, depends-on = [migrate], starts-after = [db] }
+                migrate { kind = job, image = "shop:1", user = nobody, entrypoint = [], stop-timeout = 10s, depends-on = [db] }
+                db { kind = worker, image = postgres, any-port = true, aliases = [shop_db, sql], stop-timeout = 90s
+                  health-check { command = [/bin/sh, "-c", "pg_isready || exit 1"], start-period = 1500ms, retries = 5 }
+                  stop-signal = SIGINT, settings { MODE = "010", "a.b" = yes }
+                  volumes { db-data.path = /var/db, cache.path = /cache } }
+                """), roles(file));
+    }
+
+    @Test
+    void valuesOfVariablesStayOutOfTheServiceConf() throws Exception {
+        write(".env", "PASS=hunter2\nOF_SHELL=file");
+        write("app.env", "A=1\nB=${PASS}\nUNSET=1\nLEVEL=1");
+        ComposeFile file = read("""
+                services:
+                  db:
+                    image: redis:${TAG:-7}
+                    command: redis-server --requirepass "$PASS"
+                    environment: [A=$PASS, OF_SHELL, UNSET, "LEVEL=${LEVEL:-info}", DB_PASSWORD=hunter3]
+                    env_file: [app.env, {path: none.env, required: false}]
+                """);
+        assertFalse(file.serviceConf(Optional.empty()).contains("hunter"));
+        assertEquals(Map.of("A", "hunter2", "B", "hunter2", "OF_SHELL", "shell", "DB_PASSWORD", "hunter3",
+                "COMPOSE_COMMAND_2_SECRET", "hunter2"), file.settings().get("db"));
+        assertEquals(List.of("redis-server", "--requirepass", "$(COMPOSE_COMMAND_2_SECRET)"),
+                roles(file).getStringList("db.command"));
+        assertEquals(Map.of("LEVEL", "info"), roles(file).getObject("db.settings").unwrapped());
+    }
+
+    @Test
+    void allThatCannotBeHonouredIsRefusedAtOnceByItsLine(@TempDir Path elsewhere) throws Exception {
+        write("empty/.gitkeep", "");
+        Files.createSymbolicLink(folder.resolve("out"), elsewhere);
+        Files.createSymbolicLink(Files.createDirectory(folder.resolve("conf")).resolve("inner"), elsewhere);
+        assertRefused("""
+                services:
+                  a:
+                    build: .
+                    privileged: true
+                    enviroment: {A: 1}
+                    depends_on: [b, c]
+                    volumes:
+                      - data:/data
+                      - ../up:/up
+                      - ./out:/out:ro
+                      - ./conf:/conf:ro
+                      - ./empty:/db
+                      - ./none:/none
+                  b:
+                    image: ${IMAGE:?choose one}
+                    depends_on: [a]
+                    volumes: ["data:/data"]
+                    hostname: a
+                    command: one && two
+                volumes: {data: }
+                """, "3: 'build'", "4: 'privileged'", "5: 'enviroment' is no key of a service; write 'environment'",
+                "6: there is no service 'c'", "9: ../up is a path of the host", "10: ./out is a path of the host",
+                "11: ./conf: the link 'inner' leads out",
+                "12: ./empty is empty, and files are sent along read-only; data that the service writes needs a named volume",
+                "13: ./none does not exist", "15: IMAGE needs a value (choose one)", "16: 'b' and 'a' wait for each other",
+                "17: the volume 'data' is also mounted by 'a'", "18: the service 'a' has the name", "19: no shell");
+        assertRefused("services:\n  a: b: c", "2: this is not valid YAML");
+        assertRefused("services: &loop {a: {<<: *loop, image: x}}", "1: 'a' is no key");
+        assertRefused("", "1: this is no compose file");
+    }
+
+    @Test
+    void allThatIsIgnoredIsNamed() throws Exception {
+        Path override = write("compose.override.yml", "");
+        String text = """
+                services:
+                  a: {image: x, ports: ["8080:80"]}
+                  b: {image: x, ports: [1]}
+                  c: {image: x, profiles: [debug]}
+                """;
+        ComposeFile file = read(text);
+        file.checkPort(new ComposeFile.Web("a", 8080));
+        assertLines(file.warnings(), "1: " + override + " is ignored", "2,3: 'ports' is ignored",
+                "2: --web needs the port inside, which here is 80", "4: 'c' is ignored");
+        assertEquals(Set.of("a", "b", "c"), read(text, "debug").lastingRoles().keySet());
+    }
+
+    @Test
+    void onlyMountedFilesArePacked() throws Exception {
+        for (String name : List.of("www/index.html", "www/.env", "www/shop.tar", "key.txt", "other.txt")) {
+            write(name, "");
+        }
+        write(".lazuliignore", "*");
+        ComposeFile file = read("""
+                services:
+                  a: {image: ./www/shop.tar, volumes: ["./www:/www:ro"], secrets: [key], configs: [{source: ini, target: /a.ini}]}
+                secrets: {key: {file: key.txt}}
+                configs: {ini: {content: text}}
+                """);
+        assertEquals(Map.of("/www", "files/www", "/run/secrets/key", "files/key.txt", "/a.ini", "configs/ini"),
+                roles(file).getObject("a.files").unwrapped());
+        try (Packed packed = file.files().pack("", folder); ZipFile zip = new ZipFile(packed.file().toFile())) {
+            assertEquals(List.of("configs/ini", "files/key.txt", "files/www/index.html", "service.conf"),
+                    zip.stream().filter(entry -> !entry.isDirectory()).map(ZipEntry::getName).toList());
+        }
+    }
+
+    @Test
+    void anyValueOfAKeyIsTranslatedOrRefused() throws Exception {
+        Random random = new Random(TestSeed.get());
+        String[] keys = ("image command entrypoint environment env_file volumes secrets healthcheck test deploy replicas user "
+                + "depends_on links networks aliases profiles restart mem_limit cap_add source target <<").split(" ");
+        String[] values = {"", "''", "[]", "{}", "a", "[[a]]", "[~]", "'${'", "\"./\\0:/a\"", "-1", "'a:b:c:d'", "[':']", "*s"};
+        for (int i = 0; i < 400; i++) {
+            String value = values[random.nextInt(values.length)];
+            for (int depth = random.nextInt(3); depth >= 0; depth--) {
+                value = (depth > 0 && random.nextBoolean() ? "[{%s: %s }]" : "{%s: %s }")
+                        .formatted(keys[random.nextInt(keys.length)], value);
+            }
+            try {
+                assertTrue(roles(read("services: &s {a: {<<: [" + value + ", {image: x}]}}")).hasPath("a.image"), value);
+            } catch (ComposeException e) {
+                assertTrue(e.getMessage().contains("compose.yaml:1: "), value);
+            }
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.lazuli.testing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.TestImage;
+import io.lazuli.testsupport.TestTar;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code lazuli deploy} makes of archives and compose files. The roles have no instances, so no image runs. */
+@Tag(Area.CONTAINERS)
+class ImageCommandsTest {
+
+    @AutoClose
+    private static TestCloud cloud;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void start() {
+        cloud = TestCloud.start(1, "lazuli.store.max-groups = 1");
+    }
+
+    private static TestImage image(String base, String top) {
+        return new TestImage().layer(new TestTar().file("base", base)).layer(new TestTar().file("top", top)).command("/top")
+                .set("ExposedPorts", "{\"80/tcp\":{}}").set("Volumes", "{\"/my_data\":{}}");
+    }
+
+    private static String assertSays(String line, String... parts) {
+        String said = cloud.run(Map.of(), line.split(" ")).toString();
+        assertTrue(Stream.of(parts).allMatch(said::contains), said);
+        return said;
+    }
+
+    @Test
+    void anUpdateSendsOnlyNewLayersAndKeepsPortAndOverrides() throws IOException {
+        Path file = image("shop", "1").writeArchive(folder.resolve("shop.tar"), "shop:1");
+        assertSays("deploy " + file, "exposes the port 80");
+        assertSays("deploy " + file + " --port 81 --count web=0 --user 7 -- serve -v", "sent 2 of 2", "VOLUME /my_data");
+        assertSays("deploy " + file, "sent 0 of 2", "Nothing changes");
+
+        image("shop", "2").writeArchive(file, "shop:2");
+        assertSays("diff shop " + file, "shop:1", "shop:2");
+        assertEquals(81, cloud.command("deploy", file.toString(), "--json").json().at("/roles/0/image/port").asInt());
+        assertSays("config shop", "shop:2", "serve", "user");
+        assertSays("history shop", "shop:1", "shop:2");
+        assertSays("image list", "shop (v1)");
+
+        image("shop", "3").writeArchive(file, "other:1");
+        assertSays("deploy " + file, "would replace the deployment 'shop'");
+        assertFalse(assertSays("deploy " + file + " --name shop --no-volume /my_data", "sent 1 of 2").contains("VOLUME"));
+    }
+
+    @Test
+    void aComposeFileKeepsItsPublicServiceAndDropsVariablesThatHaveGone() throws IOException {
+        image("wiki", "1").writeArchive(folder.resolve("wiki.tar"));
+        Path variables = Files.writeString(folder.resolve(".env"), "FIRST=1\nSECOND=");
+        Path file = Files.writeString(folder.resolve("compose.yaml"),
+                "{name: wiki, services: {my_app: {image: ./wiki.tar, scale: 0, env_file: .env}}}");
+        assertSays("deploy " + file + " --web my_app:80 --set my-app.OWN=1", "//wiki.localhost");
+        assertSays("deploy " + file, "Nothing changes");
+        Files.writeString(variables, "SECOND=2");
+        cloud.command("deploy", file.toString());
+        assertFalse(assertSays("config wiki", "SECOND", "OWN").contains("FIRST"));
+
+        Path other = Files.createDirectory(folder.resolve("wiki")).resolve("compose.yaml");
+        assertSays("deploy " + Files.writeString(other, "services: {other: {image: ../wiki.tar}}"), "would replace");
+    }
+
+    @Test
+    void aFolderNamesALayoutBesideIt() throws IOException {
+        Path layout = image("task", "1").writeLayout(folder.resolve("layout"), "1");
+        Files.writeString(folder.resolve("service.conf"), "name = task, roles.work { kind = job, image = \"./layout\" }");
+        assertSays("deploy " + folder, "Deployed task");
+        Files.writeString(layout.resolve("not-packed"), "");
+        assertSays("deploy " + folder, "Nothing changes");
+    }
+}
