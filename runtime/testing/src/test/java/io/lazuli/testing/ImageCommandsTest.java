@@ -71,9 +71,10 @@ class ImageCommandsTest {
                 "{name: wiki, services: {my_app: {image: ./wiki.tar, scale: 0, env_file: .env}}}");
         assertSays("deploy " + file + " --web my_app:80 --set my-app.OWN=1", "//wiki.localhost");
         assertSays("deploy " + file, "Nothing changes");
-        Files.writeString(variables, "SECOND=2");
-        cloud.command("deploy", file.toString());
-        assertFalse(assertSays("config wiki", "SECOND", "OWN").contains("FIRST"));
+        Files.writeString(variables, "SECOND=got-${FIRST}");
+        Path production = Files.writeString(folder.resolve("production.env"), "FIRST=2");
+        cloud.command("deploy", file.toString(), "--env-file", production.toString());
+        assertFalse(assertSays("config wiki", "got-2", "OWN").contains("FIRST"));
 
         Path other = Files.createDirectory(folder.resolve("wiki")).resolve("compose.yaml");
         assertSays("deploy " + Files.writeString(other, "services: {other: {image: ../wiki.tar}}"), "would replace");

@@ -35,9 +35,9 @@ public final class ComposeFile {
     /** The public role, and the port on which it listens inside. */
     public record Web(String role, int port) {}
 
-    private ComposeFile(Path file, Map<String, String> environment, List<String> profiles) {
+    private ComposeFile(Path file, Map<String, String> environment, List<Path> envFiles, List<String> profiles) {
         folder = new ComposeFolder(file, environment);
-        folder.diagnostics().attempt(folder::readDotEnv);
+        folder.diagnostics().attempt(() -> folder.readVariables(envFiles));
         folder.diagnostics().attempt(() -> readTop(file, profiles));
         graph = new ServiceGraph(services, folder.diagnostics());
     }
@@ -50,10 +50,12 @@ public final class ComposeFile {
      * Reads the file and what it names beside it. Blocks.
      *
      * @param environment the variables of the caller
+     * @param envFiles give further variables; if there are none, {@code .env} does
      * @param profiles those that are on; if there are none, {@code COMPOSE_PROFILES} names them
      */
-    public static ComposeFile read(Path file, Map<String, String> environment, List<String> profiles) throws ComposeException {
-        ComposeFile compose = new ComposeFile(file, environment, profiles);
+    public static ComposeFile read(Path file, Map<String, String> environment, List<Path> envFiles, List<String> profiles)
+            throws ComposeException {
+        ComposeFile compose = new ComposeFile(file, environment, envFiles, profiles);
         compose.folder.diagnostics().throwIfRefused();
         return compose;
     }

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The folder of a compose file, and the variables that its values see. Methods block. */
 final class ComposeFolder {
@@ -24,11 +26,13 @@ final class ComposeFolder {
         this.variables = new HashMap<>(environment);
     }
 
-    void readDotEnv() {
-        Path dotEnv = file.resolveSibling(".env");
-        if (Files.isRegularFile(dotEnv)) {
-            DotEnv.parse(dotEnv.toString(), read(dotEnv, new SourceLine(dotEnv.toString(), 1)), false, variables, diagnostics)
-                    .forEach(variables::putIfAbsent);
+    /** @param given the files that replace {@code .env}; a later one goes before an earlier one */
+    void readVariables(List<Path> given) {
+        Map<String, String> environment = Map.copyOf(variables);
+        for (Path each : given.isEmpty() ? Stream.of(file.resolveSibling(".env")).filter(Files::isRegularFile).toList() : given) {
+            String text = read(each, new SourceLine(each.toString(), 1));
+            variables.putAll(DotEnv.parse(each.toString(), text, false, variables, diagnostics));
+            variables.putAll(environment);
         }
     }
 

@@ -33,7 +33,7 @@ class ComposeFileTest {
     }
 
     private ComposeFile read(String text, String... profiles) throws Exception {
-        return ComposeFile.read(write("compose.yaml", text), Map.of("OF_SHELL", "shell"), List.of(profiles));
+        return ComposeFile.read(write("compose.yaml", text), Map.of("OF_SHELL", "shell"), List.of(), List.of(profiles));
     }
 
     private static Config roles(ComposeFile file) {

@@ -27,11 +27,11 @@ final class ComposeApplication implements ImageApplication {
     private final boolean keepsWeb;
     private final Optional<ComposeFile.Web> chosen;
 
-    ComposeApplication(Path file, ImageFlags flags, Map<String, String> environment, Console console) {
+    ComposeApplication(Path file, ImageFlags flags, Map<String, String> environment, List<Path> envFiles, Console console) {
         this.file = file;
         this.console = console;
         try {
-            compose = ComposeFile.read(file, environment, flags.profiles);
+            compose = ComposeFile.read(file, environment, envFiles, flags.profiles);
         } catch (ComposeException e) {
             throw new CliException(file + " cannot be deployed as it is:\n" + e.getMessage());
         }

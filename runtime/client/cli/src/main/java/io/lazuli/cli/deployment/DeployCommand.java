@@ -77,7 +77,8 @@ public final class DeployCommand extends UpdateCommand {
 
     @Override
     public Integer call() {
-        images = ImageApplication.find(imageFlags.arguments(source, command), imageFlags, options().environment(), console())
+        images = ImageApplication
+                .find(imageFlags.arguments(source, command), imageFlags, overrides, options().environment(), console())
                 .map(application -> new ImageDeployment(application, imageFlags.registrySecret, this));
         try {
             if (dryRun) {

@@ -48,7 +48,7 @@ public final class DiffCommand extends CloudCommand {
     @Override
     public Integer call() {
         Optional<ImageDeployment> images = ImageApplication
-                .find(imageFlags.arguments(source, command), imageFlags, options().environment(), console())
+                .find(imageFlags.arguments(source, command), imageFlags, overrides, options().environment(), console())
                 .map(application -> new ImageDeployment(application, imageFlags.registrySecret, this));
         try (LocalPackage local = images.isPresent() ? images.get().pack(name) : LocalPackage.open(source, console())) {
             Overrides given = overrides.read(console(), this::admin);

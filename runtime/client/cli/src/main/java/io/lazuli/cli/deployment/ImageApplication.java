@@ -24,8 +24,8 @@ sealed interface ImageApplication permits SingleImage, ComposeApplication, Image
     record DefaultName(String name, boolean guessed) {}
 
     /** It is empty for an application without images. No cloud is asked. */
-    static Optional<ImageApplication> find(
-            ImageFlags.Arguments given, ImageFlags flags, Map<String, String> environment, Console console) {
+    static Optional<ImageApplication> find(ImageFlags.Arguments given, ImageFlags flags, OverrideOptions overrides,
+            Map<String, String> environment, Console console) {
         Optional<Path> path = Optional.ofNullable(given.source()).filter(LocalPackage::isOwnPath).map(Path::of);
         boolean compose = path.filter(Files::isRegularFile).filter(ComposeFile::isYaml).isPresent();
         if (!compose) {
@@ -43,7 +43,8 @@ sealed interface ImageApplication permits SingleImage, ComposeApplication, Image
         if (!given.command().isEmpty()) {
             throw new CliException("a command after -- is only for " + purpose);
         }
-        return compose ? Optional.of(new ComposeApplication(path.get(), flags, environment, console))
+        return compose
+                ? Optional.of(new ComposeApplication(path.get(), flags, environment, overrides.takeEnvFiles(), console))
                 : path.filter(Files::isDirectory).flatMap(folder -> ImageFolder.of(folder, console));
     }
 

@@ -155,6 +155,7 @@ final class ImageDeployment implements AutoCloseable {
             List<String> declared = Optional.ofNullable(role.image()).map(image -> lock.images().get(image.reference()))
                     .map(ImageLock.Entry::volumes).orElse(List.of());
             Stream.ofNullable(role.volumes()).flatMap(List::stream).filter(volume -> declared.contains(volume.path()))
+                    .filter(volume -> volume.name().equals(ImageLock.volumeName(volume.path())))
                     .forEach(volume -> told.print("The image's VOLUME " + volume.path() + " is the volume '" + volume.name()
                             + "' of " + role.name() + "."));
         }

@@ -3,6 +3,7 @@ package io.lazuli.cli.deployment;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -69,6 +70,10 @@ final class OverrideOptions {
         return assignments.stream().map(OverrideOptions::assignment).filter(set -> !PROPERTIES.contains(set.group(2)))
                 .map(set -> new SettingWarnings.Key(
                         set.group(1), property(set.group(1), set.group(2)).substring(SETTINGS.length()))).toList();
+    }
+
+    List<Path> takeEnvFiles() {
+        return sources.takeEnvFiles();
     }
 
     boolean setsMemory() {

@@ -25,11 +25,23 @@ final class SettingOptions {
         return secrets.isEmpty() && files.isEmpty();
     }
 
+    /** Removes and returns the files that name no role. With a compose file they give its variables, and no settings. */
+    List<Path> takeEnvFiles() {
+        List<Path> taken = files.stream().filter(given -> !namesRole(given)).map(Path::of).toList();
+        files = files.stream().filter(SettingOptions::namesRole).toList();
+        return taken;
+    }
+
+    private static boolean namesRole(String given) {
+        String[] parts = given.split("=", 2);
+        return parts.length == 2 && parts[0].matches(Name.ROLE.pattern()) && !Files.exists(Path.of(given));
+    }
+
     /** Comes before other settings are added, so that those override the files. */
     void addTo(Overrides all, Console console) {
         for (String given : files) {
             String[] parts = given.split("=", 2);
-            boolean ofRole = parts.length == 2 && parts[0].matches(Name.ROLE.pattern()) && !Files.exists(Path.of(given));
+            boolean ofRole = namesRole(given);
             Path file = Path.of(ofRole ? parts[1] : given);
             Map<String, String> values = EnvFile.read(file);
             String role = ofRole ? parts[0] : Overrides.ALL_ROLES;
