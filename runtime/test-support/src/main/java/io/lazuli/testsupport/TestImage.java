@@ -127,7 +127,8 @@ public final class TestImage {
 
     /** Its entry in an index. */
     public String descriptor() {
-        return descriptor(MANIFEST_TYPE, manifest(), ",\"platform\":{\"os\":\"linux\",\"architecture\":\"" + architecture + "\"}");
+        return descriptor(
+                MANIFEST_TYPE, manifest(), ",\"platform\":{\"os\":\"linux\",\"architecture\":\"" + architecture + "\"}");
     }
 
     /** @param more further fields, each after a comma */

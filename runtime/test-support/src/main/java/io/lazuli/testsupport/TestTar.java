@@ -66,7 +66,8 @@ public final class TestTar {
 
     private TestTar entry(char type, String name, int mode, String target, byte[] content) {
         ByteBuffer header = ByteBuffer.allocate(BLOCK_BYTES).put(nameField('L', name))
-                .put("%07o\0%07o\0%07o\0%011o\0%011o\0        %c".formatted(mode, uid, gid, content.length, 0, type).getBytes(UTF_8))
+                .put("%07o\0%07o\0%07o\0%011o\0%011o\0        %c".formatted(mode, uid, gid, content.length, 0, type)
+                        .getBytes(UTF_8))
                 .put(nameField('K', target)).put(MAGIC_OFFSET, "ustar  ".getBytes(UTF_8));
         int sum = IntStream.range(0, BLOCK_BYTES).map(i -> header.get(i) & 0xff).sum();
         entries.writeBytes(header.put(CHECKSUM_OFFSET, "%06o\0".formatted(sum).getBytes(UTF_8)).array());

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,9 +41,15 @@ class RegistryPullTest {
 
     @TempDir
     private Path directory;
-    @AutoClose("destroyForcibly")
     private Process registry;
     private final TestImage image = new TestImage().layer(new TestTar().file("page", "text")).command("serve");
+
+    @AfterEach
+    void stopRegistry() throws InterruptedException {
+        if (registry != null) {
+            registry.destroyForcibly().waitFor();
+        }
+    }
 
     @Test
     void eachRefusalNamesTheNextStepAndTheListComesBackFromABackup() throws Exception {
@@ -72,13 +78,14 @@ class RegistryPullTest {
             assertEquals(1, pull(cloud, address + "/plain:docker", "").layers());
             assertEquals(0, pull(cloud, address + "/shop:zstd", "").missingBytes());
 
-            registry.destroyForcibly().waitFor();
+            stopRegistry();
             assertEquals(zstd.manifests(), pull(cloud, address + "/shop@" + zstd.digest(), "").manifests());
         }
     }
 
     private static PullApi.Progress pull(TestCloud cloud, String reference, String digest) {
-        PullApi.Progress progress = cloud.admin().patient().call(PullApi.PULL, new PullApi.Pull("shop", reference, digest, "", false));
+        PullApi.Progress progress =
+                cloud.admin().patient().call(PullApi.PULL, new PullApi.Pull("shop", reference, digest, "", false));
         return progress.done() ? progress : pull(cloud, reference, progress.digest());
     }
 
@@ -113,7 +120,8 @@ class RegistryPullTest {
         Files.write(layout.resolve("index.json"),
                 TestImage.index(TestImage.descriptor("application/vnd.oci.image.index.v1+json", index, "")));
         Process skopeo = new ProcessBuilder("skopeo", "copy", "--all", option, value, "--dest-creds", LOGIN,
-                "--dest-cert-dir", directory.toString(), "oci:" + layout, "docker://" + reference).redirectErrorStream(true).start();
+                "--dest-cert-dir", directory.toString(), "oci:" + layout, "docker://" + reference)
+                .redirectErrorStream(true).start();
         String output = new String(skopeo.getInputStream().readAllBytes(), UTF_8);
         assertEquals(0, skopeo.waitFor(), output);
     }

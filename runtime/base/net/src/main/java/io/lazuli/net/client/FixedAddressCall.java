@@ -150,7 +150,8 @@ public final class FixedAddressCall extends InputStream {
                     context.runOnContext(now -> response.fetch(1));
                 }
                 case End end -> ended = true;
-                case Failure(Throwable cause) -> throw cause instanceof IOException io ? io : new IOException(cause.getMessage(), cause);
+                case Failure(Throwable cause) ->
+                        throw cause instanceof IOException io ? io : new IOException(cause.getMessage(), cause);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -47,7 +47,8 @@ final class DockerArchive {
         String configPath = ImageJson.text(item, "Config");
         byte[] configBytes = files.document(configPath);
         Blob config = Digests.blobOf(configBytes);
-        List<String> diffIds = ImageJson.texts(ImageJson.parse(configBytes, "the image's configuration").path("rootfs"), "diff_ids");
+        List<String> diffIds =
+                ImageJson.texts(ImageJson.parse(configBytes, "the image's configuration").path("rootfs"), "diff_ids");
         List<String> layerPaths = ImageJson.texts(item, "Layers");
         if (diffIds.size() != layerPaths.size()
                 || (HEX.matcher(configPath).find() && !configPath.contains(Digests.hex(config.digest())))) {

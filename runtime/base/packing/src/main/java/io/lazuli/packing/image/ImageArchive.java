@@ -47,7 +47,8 @@ public final class ImageArchive implements Closeable {
     public static Optional<ImageArchive> open(Path source, Path scratch) throws IOException, ImageException {
         if (Files.isDirectory(source)) {
             ArchiveFiles files = new ArchiveFiles.Directory(source);
-            return (isLayout(files) || DockerArchive.readList(files).isPresent()) && !hasRoles(source) ? of(files) : Optional.empty();
+            return (isLayout(files) || DockerArchive.readList(files).isPresent()) && !hasRoles(source)
+                    ? of(files) : Optional.empty();
         }
         Optional<ArchiveFiles> files = Files.isRegularFile(source) ? TarIndex.read(source, scratch) : Optional.empty();
         Optional<ImageArchive> archive = Optional.empty();
@@ -121,7 +122,8 @@ public final class ImageArchive implements Closeable {
 
     /** A manifest, configuration or layer of a resolved image. The stream {@link Digests#verifying verifies} it. */
     public InputStream open(Blob blob) throws IOException {
-        return tops.containsKey(blob) ? new ByteArrayInputStream(tops.get(blob)) : Digests.verifying(files.open(pathOf(blob)), blob);
+        return tops.containsKey(blob) ? new ByteArrayInputStream(tops.get(blob))
+                : Digests.verifying(files.open(pathOf(blob)), blob);
     }
 
     private String pathOf(Blob blob) {

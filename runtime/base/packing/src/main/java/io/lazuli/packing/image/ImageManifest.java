@@ -27,7 +27,8 @@ public record ImageManifest(Blob config, List<Blob> layers) {
     private static final Set<String> CONFIG_TYPES =
             Set.of(OCI_CONFIG, "application/vnd.docker.container.image.v1+json", "application/octet-stream", "");
     private static final Pattern LAYER_TYPE =
-            Pattern.compile("application/vnd\\.(oci\\.image\\.layer\\.v1|docker\\.image\\.rootfs\\.diff)\\.tar([.+](gzip|zstd))?");
+            Pattern.compile(
+                    "application/vnd\\.(oci\\.image\\.layer\\.v1|docker\\.image\\.rootfs\\.diff)\\.tar([.+](gzip|zstd))?");
 
     public ImageManifest {
         layers = List.copyOf(layers);

@@ -40,7 +40,8 @@ final class OciLayout {
             }
         }
         Map<Set<String>, List<JsonNode>> byTags = new LinkedHashMap<>();
-        descriptors.forEach((blob, descriptor) -> byTags.computeIfAbsent(tags.get(blob), any -> new ArrayList<>()).add(descriptor));
+        descriptors.forEach((blob, descriptor) ->
+                byTags.computeIfAbsent(tags.get(blob), any -> new ArrayList<>()).add(descriptor));
         List<ImageArchive.Listed> images = new ArrayList<>();
         byTags.forEach((names, group) -> {
             if (arePlatforms(group)) {

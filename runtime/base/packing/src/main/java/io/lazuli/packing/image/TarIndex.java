@@ -69,7 +69,8 @@ final class TarIndex implements ArchiveFiles {
         } catch (IOException | IllegalArgumentException e) {
             // Before the first blob it may be any file, whose damage the packer reports.
             if (index.hasBlob) {
-                throw new ImageException("the archive is damaged or incomplete" + (compressed ? ", or " + scratch + " is full" : "")
+                throw new ImageException("the archive is damaged or incomplete"
+                        + (compressed ? ", or " + scratch + " is full" : "")
                         + ": " + Objects.toString(e.getMessage(), "it ends early"));
             }
         } finally {

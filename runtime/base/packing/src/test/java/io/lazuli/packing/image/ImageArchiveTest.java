@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.github.luben.zstd.Zstd;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import io.lazuli.testsupport.TestImage;
 import io.lazuli.testsupport.TestSeed;
 import io.lazuli.testsupport.TestTar;
@@ -25,6 +28,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipEncodingHelper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,7 +93,8 @@ class ImageArchiveTest {
 
     @Test
     void whatDeploysAsAFolderIsNoImage() throws Exception {
-        for (String name : List.of("index.html", "service.conf", "Procfile", "package.json", "WEB-INF/config.json", "target/a.jar")) {
+        for (String name : List.of("index.html", "service.conf", "Procfile", "package.json",
+                "WEB-INF/config.json", "target/a.jar")) {
             assertEquals(Optional.empty(), open(saved(BASE.bytes()).file(name, "").gzip()), name);
         }
         assertEquals(Optional.empty(), open(new TestTar().file("manifest.json", "{}").file("index.json", "[").bytes()));
@@ -99,6 +104,25 @@ class ImageArchiveTest {
         assertEquals(IMAGE.digest(), readAll(ImageArchive.open(layout, scratch).orElseThrow()).digest());
         Files.writeString(layout.resolve("index.html"), "");
         assertEquals(Optional.empty(), ImageArchive.open(layout, scratch));
+    }
+
+    /** Podman and Buildah write their archives with the same library. */
+    @Test
+    @Tag(Area.CONTAINERS)
+    @Needs(Prerequisite.IMAGE_TOOLS)
+    void theArchivesOfSkopeoAreRead() throws Exception {
+        Path layout = IMAGE.writeLayout(directory.resolve("layout"), "one");
+        for (String format : List.of("docker-archive", "oci-archive")) {
+            Path file = directory.resolve(format);
+            Process skopeo = new ProcessBuilder("skopeo", "copy", "oci:" + layout, format + ":" + file + ":localhost/shop:1")
+                    .redirectErrorStream(true).start();
+            String output = new String(skopeo.getInputStream().readAllBytes(), UTF_8);
+            assertEquals(0, skopeo.waitFor(), output);
+            try (ImageArchive archive = ImageArchive.open(file, scratch).orElseThrow()) {
+                assertEquals(List.of("localhost/shop:1"), archive.images().getFirst().tags());
+                assertEquals(2, readAll(archive).platforms().getFirst().image().layers().size());
+            }
+        }
     }
 
     @Test
@@ -149,7 +173,8 @@ class ImageArchiveTest {
     private static TestTar listed(TestTar tar) {
         return tar.symlink(B + "/layer.tar", "../" + A + "/layer.tar").file("config.json", 0644, IMAGE.config())
                 .file("manifest.json", """
-                        [{"Config":"config.json","RepoTags":["shop:1"],"Layers":["%s/layer.tar","%s/layer.tar"]}]""".formatted(A, B));
+                        [{"Config":"config.json","RepoTags":["shop:1"],"Layers":["%s/layer.tar","%s/layer.tar"]}]"""
+                        .formatted(A, B));
     }
 
     private static TestTar layout(String top, byte[] index, Collection<byte[]> more) {

@@ -31,7 +31,8 @@ class ImageReferenceTest {
 
     @Test
     void whatNamesNoImageIsRefused() {
-        for (String text : List.of("", "Shop", "Team/shop", "a:", "a:-b", "a//b", "/a", "a.b/../c", "a___b", "a?b", "a\n", "a@md5:00",
+        for (String text : List.of("", "Shop", "Team/shop", "a:", "a:-b", "a//b", "/a", "a.b/../c", "a___b",
+                "a?b", "a\n", "a@md5:00",
                 "http://a.b/c", "a.b:65536/c", "1.2/c", "[:]/c", DIGEST, "x".repeat(100_000), "a.".repeat(50_000) + "a/b")) {
             assertThrows(ImageException.class, () -> ImageReference.parse(text), text);
         }
@@ -40,7 +41,8 @@ class ImageReferenceTest {
     @Test
     void anyTextIsRefusedOrHasOneNormalForm() throws ImageException {
         Random random = new Random(TestSeed.get());
-        List<String> parts = List.of("a", "b1", "C", ".", "/", "/", ":", "-", "_", ":443", "docker.io", "[::1]", "@" + DIGEST, "\033");
+        List<String> parts =
+                List.of("a", "b1", "C", ".", "/", "/", ":", "-", "_", ":443", "docker.io", "[::1]", "@" + DIGEST, "\033");
         for (int i = 0; i < 5_000; i++) {
             String text = random.ints(random.nextInt(7), 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());
             ImageReference reference;

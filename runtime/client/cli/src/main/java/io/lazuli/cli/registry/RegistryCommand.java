@@ -51,7 +51,8 @@ public final class RegistryCommand {
 
         @Override
         protected void run() {
-            RegistryApi.Add request = new RegistryApi.Add(checked(address), new RegistryApi.Options(http, certificates(), mirrorOf));
+            RegistryApi.Add request =
+                    new RegistryApi.Add(checked(address), new RegistryApi.Options(http, certificates(), mirrorOf));
             show(adminOfCloud().patient().ask(RegistryApi.ADD, request));
         }
 

@@ -51,7 +51,8 @@ final class BlobDownload extends InputStream {
                 close();
                 if (attempt == PullLimits.MAX_ATTEMPTS || ++resumptions > PullLimits.MAX_RESUMPTIONS) {
                     throw new RegistryException("the download of " + blob.digest() + " from " + session.location().address()
-                            + " keeps breaking off: " + RegistryErrors.reason(e) + "; deploy again to fetch the remaining layers");
+                            + " keeps breaking off: " + RegistryErrors.reason(e)
+                            + "; deploy again to fetch the remaining layers");
                 }
                 LOG.debug("The download of {} resumes at {}: {}", blob.digest(), positionBytes, RegistryErrors.reason(e));
                 PullLimits.pause(retries.delayMillis(attempt));
@@ -74,7 +75,8 @@ final class BlobDownload extends InputStream {
     }
 
     private void connect() throws IOException {
-        call = session.get("blobs", blob.digest(), positionBytes == 0 ? Map.of() : Map.of("Range", "bytes=" + positionBytes + "-"));
+        call = session.get("blobs", blob.digest(),
+                positionBytes == 0 ? Map.of() : Map.of("Range", "bytes=" + positionBytes + "-"));
         if (call.status() == 200) {
             String length = call.header("Content-Length");
             if (!length.isEmpty() && !length.equals(Long.toString(blob.sizeBytes()))) {

@@ -144,7 +144,8 @@ final class ImagePull {
     }
 
     private int layersAmong(List<Blob> blobs) {
-        return (int) blobs.stream().filter(blob -> image.platforms().stream().noneMatch(one -> one.config().equals(blob))).count();
+        return (int) blobs.stream()
+                .filter(blob -> image.platforms().stream().noneMatch(one -> one.config().equals(blob))).count();
     }
 
     private <T extends Comparable<T>> List<T> ofAllPlatforms(Function<ImageConfig, List<T>> part) {

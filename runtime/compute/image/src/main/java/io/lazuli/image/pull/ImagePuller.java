@@ -110,7 +110,8 @@ final class ImagePuller implements AutoCloseable {
 
     private ImagePull resolve(ImageStore.Sender sender, PullTasks.Key key) throws IOException, ImageException {
         RegistryList listed = RegistryList.read(Blocking.await(needs.documents().read(RegistryList.DOCUMENT)));
-        RemoteRepository remote = new RemoteRepository(new RegistryHttp(needs.client(), needs.egress(), key.project(), listed, limits),
+        RemoteRepository remote = new RemoteRepository(
+                new RegistryHttp(needs.client(), needs.egress(), key.project(), listed, limits),
                 key.reference(), new RegistrySecrets(needs.secrets(), key.project(), key.secret()));
         return new ImagePull(needs.store(), sender, new IndexCache(needs.documents()), remote, key.reference());
     }

@@ -43,7 +43,8 @@ record RegistryCredentials(String secretName, String basic, String identityToken
         for (Map.Entry<String, JsonNode> entry : config.path("auths").properties()) {
             if (isFor(entry.getKey(), address)) {
                 return Optional.of(of(secretName, entry.getValue()).orElseThrow(() -> new ImageException(secret
-                        + " has no password for " + address + ", perhaps as Docker keeps it elsewhere; set it to USER:PASSWORD")));
+                        + " has no password for " + address
+                        + ", perhaps as Docker keeps it elsewhere; set it to USER:PASSWORD")));
             }
         }
         return Optional.empty();

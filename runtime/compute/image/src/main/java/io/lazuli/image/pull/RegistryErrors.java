@@ -80,7 +80,8 @@ final class RegistryErrors {
     /** Only the code of the error, because its text may repeat the request's credentials. */
     private static String detail(FixedAddressCall call) {
         try {
-            String code = ImageJson.parse(call.readNBytes(PullLimits.MAX_ANSWER_BYTES), "the error").at("/errors/0/code").asText();
+            String code = ImageJson.parse(call.readNBytes(PullLimits.MAX_ANSWER_BYTES), "the error")
+                    .at("/errors/0/code").asText();
             return code.matches("[A-Z_]{1,40}") ? " (" + code + ")" : "";
         } catch (IOException | ImageException noDetail) {
             return "";

@@ -64,7 +64,8 @@ record RegistryHttp(OutsideClient client, ProjectEgress egress, String project, 
             long pauseMillis = limits.retries().delayMillis(attempt);
             try {
                 FixedAddressCall call = sendOnce(url, headers, body);
-                long askedSeconds = call.header("Retry-After").matches("[0-9]{1,12}") ? Long.parseLong(call.header("Retry-After")) : 0;
+                long askedSeconds =
+                        call.header("Retry-After").matches("[0-9]{1,12}") ? Long.parseLong(call.header("Retry-After")) : 0;
                 if (!TEMPORARY.contains(call.status()) || attempt == PullLimits.MAX_ATTEMPTS
                         || askedSeconds > PullLimits.MAX_RETRY_AFTER_SECONDS) {
                     return call;
@@ -93,7 +94,8 @@ record RegistryHttp(OutsideClient client, ProjectEgress egress, String project, 
         List<SocketException> failures = new ArrayList<>();
         for (InetSocketAddress address : firstOfEachFamily(allowedAddresses(origin))) {
             try {
-                return FixedAddressCall.send(client, new FixedAddressCall.Request(url, address, all, body, roots, limits.idleTimeout()));
+                return FixedAddressCall.send(
+                        client, new FixedAddressCall.Request(url, address, all, body, roots, limits.idleTimeout()));
             } catch (SocketException e) {
                 failures.add(e);
             }
@@ -108,10 +110,12 @@ record RegistryHttp(OutsideClient client, ProjectEgress egress, String project, 
 
     private List<InetSocketAddress> allowedAddresses(HttpOrigin origin) throws IOException {
         if (listed.at(origin).isPresent()) {
-            return Stream.of(InetAddress.getAllByName(origin.host())).map(one -> new InetSocketAddress(one, origin.port())).toList();
+            return Stream.of(InetAddress.getAllByName(origin.host()))
+                    .map(one -> new InetSocketAddress(one, origin.port())).toList();
         }
         if (origin.plain()) {
-            throw new RegistryException("the pull leads to " + origin + " over plain HTTP" + RegistryErrors.listing(origin, " --http"));
+            throw new RegistryException(
+                    "the pull leads to " + origin + " over plain HTTP" + RegistryErrors.listing(origin, " --http"));
         }
         try {
             return egress.resolve(project, origin.host(), origin.port());

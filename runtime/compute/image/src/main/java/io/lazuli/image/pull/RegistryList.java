@@ -50,7 +50,8 @@ record RegistryList(List<Registry> entries) {
     String document() {
         ObjectNode json = ApiJson.object();
         for (Registry entry : entries) {
-            ObjectNode fields = json.putObject(entry.address()).put("http", entry.options().http()).put("ca", entry.options().ca());
+            ObjectNode fields =
+                    json.putObject(entry.address()).put("http", entry.options().http()).put("ca", entry.options().ca());
             entry.options().mirrorOf().forEach(fields.putArray("mirrorOf")::add);
         }
         return json.toString();
@@ -86,12 +87,14 @@ record RegistryList(List<Registry> entries) {
                 String[] parts = mirrored.split("=", 2);
                 if (parts[0].equals(reference.registry())) {
                     mirrors.add(new Location(entry.address(), baseOf(entry.address()),
-                            (parts.length == 2 ? parts[1] + "/" : "") + reference.repository(), Optional.of(parts[0])));
+                            (parts.length == 2 ? parts[1] + "/" : "") + reference.repository(),
+                            Optional.of(parts[0]).filter(registry -> !registry.equals(entry.address()))));
                 }
             }
         }
         return !mirrors.isEmpty() ? mirrors
-                : List.of(new Location(reference.registry(), baseOf(reference.registry()), reference.repository(), Optional.empty()));
+                : List.of(new Location(
+                        reference.registry(), baseOf(reference.registry()), reference.repository(), Optional.empty()));
     }
 
     private URI baseOf(String address) {

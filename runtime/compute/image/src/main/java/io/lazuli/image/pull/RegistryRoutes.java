@@ -64,7 +64,8 @@ public record RegistryRoutes(Documents documents, Runnable requireLevel) {
     private static String mirrored(String text) {
         String[] parts = text.split("=", 2);
         if (parts.length == 2 && !ImageReference.isRepository(parts[1])) {
-            throw ApiException.invalid(ImageException.quote(parts[1]) + " is no path in a registry; write it as in docker.io=hub");
+            throw ApiException.invalid(
+                    ImageException.quote(parts[1]) + " is no path in a registry; write it as in docker.io=hub");
         }
         return address(parts[0]) + (parts.length == 2 ? "=" + parts[1] : "");
     }

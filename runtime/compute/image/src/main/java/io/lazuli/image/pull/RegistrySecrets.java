@@ -39,6 +39,7 @@ record RegistrySecrets(SecretValues values, String project, String named) {
     }
 
     private Optional<String> read(String name) {
-        return Blocking.await(values.newest(project, name)).flatMap(version -> Blocking.await(values.value(project, name, version)));
+        return Blocking.await(values.newest(project, name))
+                .flatMap(version -> Blocking.await(values.value(project, name, version)));
     }
 }

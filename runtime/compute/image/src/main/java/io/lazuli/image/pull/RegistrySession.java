@@ -58,7 +58,8 @@ final class RegistrySession {
                 }
                 throw isDenial(status) && isOwn(origin) ? RegistryErrors.denied(location.address(), credentials)
                         : RegistryErrors.answered(origin, call,
-                                location.repository() + (Digests.isValid(tagOrDigest) ? "@" : ":") + tagOrDigest, location.address());
+                                location.repository() + (Digests.isValid(tagOrDigest) ? "@" : ":") + tagOrDigest,
+                                location.address());
             }
         }
     }
@@ -99,7 +100,8 @@ final class RegistrySession {
                 Stream.of(scopes.split(" ")).map(scope -> parameter("scope", scope))).collect(Collectors.joining("&"));
         if (own.isPresent() && !own.get().identityToken().isEmpty()) {
             return http.post(realm,
-                    query + "&client_id=lazuli&grant_type=refresh_token&" + parameter("refresh_token", own.get().identityToken()));
+                    query + "&client_id=lazuli&grant_type=refresh_token&"
+                            + parameter("refresh_token", own.get().identityToken()));
         }
         return http.get(URI.create(realm + (realm.getRawQuery() == null ? "?" : "&") + query), Map.of(),
                 own.map(login -> Map.of(HttpOrigin.of(realm), basic(login))).orElse(Map.of())).call();

@@ -36,12 +36,12 @@ class ImagePullTest extends PullFixture {
         byte[] large = new byte[3 << 20];
         new Random(TestSeed.get()).nextBytes(large);
         TestImage next = new TestImage().layer(BASE).layer(new TestTar().file("large", 0644, large));
-        registry.push(next);
+        registry.push(next).interceptor = request -> request.exchange().getResponseHeaders().add("Connection", "close");
 
         PullApi.Progress second = pull();
 
         assertEquals(List.of(next.digest(), 2, 1), List.of(second.digest(), second.layers(), second.missingLayers()));
-        assertEquals(1, registry.requestsFor(LAYER));
+        assertEquals(List.of(1L, 1L), next.layers().stream().map(registry::requestsFor).toList());
         assertEquals(0, pull().missingBytes());
     }
 

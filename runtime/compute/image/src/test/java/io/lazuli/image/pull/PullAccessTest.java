@@ -15,6 +15,10 @@ import io.lazuli.net.certificate.Pem;
 import io.lazuli.net.client.Trust;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -25,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -164,13 +169,28 @@ class PullAccessTest extends PullFixture {
     }
 
     @Test
+    void aServerWithoutTlsIsNamedAsSuch() throws Exception {
+        try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            cloud.reachable.put("localhost", (InetSocketAddress) plain.getLocalSocketAddress());
+            reference = "localhost:" + plain.getLocalPort() + "/shop";
+            FutureTask<String> failure = new FutureTask<>(() -> assertFails("does not speak HTTPS"));
+            Thread.startVirtualThread(failure);
+            try (Socket client = plain.accept()) {
+                client.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(UTF_8));
+                assertTrue(failure.get().contains("--http"));
+            }
+        }
+    }
+
+    @Test
     void anyQuotedValueOfAChallengeIsRead() {
         Random random = new Random(TestSeed.get());
         for (int i = 0; i < 500; i++) {
             String value = random.ints(random.nextInt(12), 0, 7).mapToObj(c -> "\"\\,= a:".substring(c, c + 1))
                     .collect(Collectors.joining());
             String header = "Basic, BEARER Realm = \"" + value.replaceAll("[\"\\\\]", "\\\\$0") + "\",service=x:1";
-            assertEquals(Map.of("realm", value, "service", "x:1"), AuthChallenge.find(header, "bearer").orElseThrow().parameters());
+            assertEquals(Map.of("realm", value, "service", "x:1"),
+                    AuthChallenge.find(header, "bearer").orElseThrow().parameters());
         }
     }
 
