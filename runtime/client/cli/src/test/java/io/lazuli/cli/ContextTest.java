@@ -96,7 +96,7 @@ class ContextTest {
                 "database import", "database end-session", "database password --roll", "database promote", "database delete",
                 "database login remove", "database scratch --off", "database restart",
                 "report rm", "report unschedule", "report page rm",
-                "volume restore", "volume put", "volume delete", "volume failover",
+                "volume restore", "volume put", "volume delete", "volume failover", "registry remove",
                 "project set --sandbox", "project set --no-sandbox", "project set --network", "project set --no-network",
                 "project move", "project rm",
                 "network egress", "network open --remove", "network close", "network share --remove", "token revoke", "grant rm",
