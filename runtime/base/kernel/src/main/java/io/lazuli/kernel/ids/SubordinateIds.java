@@ -28,7 +28,7 @@ public record SubordinateIds(String text) {
     }
 
     /**
-     * The user's first {@link IdMap#IMAGE_IDS} ids in the order of the file, so that a further line changes nothing; none if there
+     * The user's first {@link IdMap#IMAGE_IDS} ids in the file's order, so that a further line changes nothing; none if there
      * are fewer. A range is skipped if it repeats an id, because the kernel refuses that. The launcher has the same rule.
      *
      * @param own the user's own user or group id

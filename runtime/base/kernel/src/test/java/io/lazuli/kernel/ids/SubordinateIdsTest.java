@@ -80,6 +80,7 @@ class SubordinateIdsTest {
                     nsenter --preserve-credentials --user=/proc/$$/fd/8 cat /proc/self/uid_map /proc/self/gid_map' >jdk/bin/java
                 chmod +x jdk/bin/java
                 LAZULI_NO_NEW_PRIVILEGES=yes setpriv --reuid 65534 --regid 65534 --clear-groups sh bin/lazuli node | xargs -L 1
-                """, Path.of("../../bin/lazuli").toAbsolutePath().toString(), users.text(), groups.text()), Duration.ofMinutes(1));
+                """, Path.of("../../bin/lazuli").toAbsolutePath().toString(), users.text(), groups.text()),
+                Duration.ofMinutes(1));
     }
 }

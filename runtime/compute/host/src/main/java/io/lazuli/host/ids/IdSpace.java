@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The user namespace in which this JVM handles images. Its root is the node's user, and has capabilities over the files of all its
+ * The user namespace in which this JVM handles images. Its root is the node's user, and has all rights over the files of all its
  * ids and over the networks of sandboxes. With subordinate ids, the id N of an image is N + 1 in it. Without them it has only its
  * root, which then owns all files of images. Any thread.
  */

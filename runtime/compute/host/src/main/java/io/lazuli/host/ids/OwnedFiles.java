@@ -21,7 +21,8 @@ public final class OwnedFiles {
 
     /** What it takes on the disk. Files that vanish meanwhile are not counted, and neither is a top that does not exist. */
     public static long bytes(Path top) throws IOException {
-        String kibibytes = run("/bin/sh", "-c", "du -skx \"$0\" || [ $? = 1 ]", top.toAbsolutePath().toString()).split("\t", 2)[0];
+        String kibibytes =
+                run("/bin/sh", "-c", "du -skx \"$0\" || [ $? = 1 ]", top.toAbsolutePath().toString()).split("\t", 2)[0];
         return kibibytes.isEmpty() ? 0 : Long.parseLong(kibibytes) << 10;
     }
 
