@@ -109,7 +109,7 @@ class ArchitectureTest {
                         DevelopmentMode.class, HostPort.class)))
                 .and(not(resideInAnyPackage("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..",
                         "io.lazuli.kernel.pacing..", "io.lazuli.backup..", "io.lazuli.api..", "io.lazuli.packing..",
-                        "io.lazuli.kernel.ports..", "io.lazuli.sync..", CLIENT, NET)))));
+                        "io.lazuli.kernel.ports..", "io.lazuli.kernel.ids..", "io.lazuli.sync..", CLIENT, NET)))));
     }
 
     @Test
@@ -310,9 +310,10 @@ class ArchitectureTest {
 
     @Test
     void foreignUtilitiesStayOut() {
-        check(noClasses().that().resideOutsideOfPackages("io.lazuli.packing..", "io.lazuli.database.engine..")
+        String[] archiveReaders = {"io.lazuli.packing..", "io.lazuli.database.engine..", "io.lazuli.host.image.."};
+        check(noClasses().that().resideOutsideOfPackages(archiveReaders)
                 .should().dependOnClassesThat().resideInAnyPackage("com.google.common..", "org.apache.commons..", "org.springframework.."));
-        check(noClasses().that().resideInAnyPackage("io.lazuli.packing..", "io.lazuli.database.engine..").should().dependOnClassesThat(
+        check(noClasses().that().resideInAnyPackage(archiveReaders).should().dependOnClassesThat(
                 resideInAnyPackage("com.google.common..", "org.apache.commons..", "org.springframework..")
                         .and(not(resideInAPackage("org.apache.commons.compress..")))));
     }

@@ -9,21 +9,22 @@ import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.ids.SystemTool;
 import io.lazuli.packing.image.Blob;
 import io.lazuli.packing.image.PlatformImage;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.apache.commons.codec.digest.DigestUtils;
-import org.apache.commons.io.output.ProxyOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,7 +66,16 @@ final class LayerFiles {
     }
 
     private static String hashOf(String text) {
-        return new BigInteger(1, Arrays.copyOf(DigestUtils.sha256(text), NAME_BYTES)).toString(Character.MAX_RADIX);
+        byte[] hash = newSha256().digest(text.getBytes(StandardCharsets.UTF_8));
+        return new BigInteger(1, Arrays.copyOf(hash, NAME_BYTES)).toString(Character.MAX_RADIX);
+    }
+
+    private static MessageDigest newSha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("each JDK has SHA-256", e);
+        }
     }
 
     /** For an image without layers. */
@@ -124,12 +134,13 @@ final class LayerFiles {
 
     private static void fetch(Blob layer, ImageSource source, Path file, LayerBudget budget) throws IOException {
         budget.expect(layer.sizeBytes());
-        MessageDigest sha256 = DigestUtils.getSha256Digest();
+        MessageDigest sha256 = newSha256();
         try (OutputStream out = new DigestOutputStream(Files.newOutputStream(file), sha256)) {
-            source.fetch(layer, new ProxyOutputStream(out) {
+            source.fetch(layer, new FilterOutputStream(out) {
                 @Override
-                protected void beforeWrite(int count) throws IOException {
+                public void write(byte[] bytes, int offset, int count) throws IOException {
                     budget.spend(count);
+                    this.out.write(bytes, offset, count);
                 }
             });
         }

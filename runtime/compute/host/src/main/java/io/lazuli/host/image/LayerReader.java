@@ -2,6 +2,7 @@ package io.lazuli.host.image;
 
 import io.lazuli.packing.image.Compression;
 import java.io.BufferedInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import org.apache.commons.io.input.ProxyInputStream;
 
 /**
  * Reads a layer's tar within a bounded heap. Each character of a name stands for one byte, because names need not be UTF-8. The
@@ -112,7 +112,7 @@ final class LayerReader extends TarArchiveInputStream {
         return new IOException("it has headers of more than " + (MAX_HEADER_BYTES >> 10) + " KiB");
     }
 
-    private static final class Limited extends ProxyInputStream {
+    private static final class Limited extends FilterInputStream {
 
         private long leftBytes;
 
@@ -121,7 +121,19 @@ final class LayerReader extends TarArchiveInputStream {
         }
 
         @Override
-        protected void afterRead(int count) throws IOException {
+        public int read() throws IOException {
+            charge(1);
+            return in.read();
+        }
+
+        @Override
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+            int count = in.read(buffer, offset, length);
+            charge(count);
+            return count;
+        }
+
+        private void charge(int count) throws IOException {
             leftBytes -= Math.max(count, 0);
             if (leftBytes < 0) {
                 throw headersTooLarge();

@@ -2,6 +2,7 @@ package io.lazuli.host.image;
 
 import io.lazuli.host.ids.IdSpace;
 import io.lazuli.kernel.ids.SystemTool;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
-import org.apache.commons.io.output.TaggedOutputStream;
 
 /**
  * Unpacks one layer. The JVM cannot make files of other ids, so GNU tar does that. It gets a new archive that has only what a
@@ -61,7 +61,7 @@ final class LayerUnpacker {
     static boolean unpack(Path blob, Path directory, IdSpace ids, LayerBudget budget) throws IOException {
         try (InputStream in = Files.newInputStream(blob); LayerReader reader = LayerReader.of(in);
                 SystemTool tar = new SystemTool(command(directory, ids), LayerBudget.TIMEOUT)) {
-            TaggedOutputStream toTar = new TaggedOutputStream(tar.process().getOutputStream());
+            Pipe toTar = new Pipe(tar.process().getOutputStream());
             try {
                 boolean hidesAll = new LayerUnpacker(reader, toTar, ids, budget).copyEntries();
                 tar.finish();
@@ -71,7 +71,7 @@ final class LayerUnpacker {
                 }
                 return hidesAll;
             } catch (IOException e) {
-                if (toTar.isCauseOf(e)) {
+                if (toTar.broken) {
                     // Its complaint says more than a broken pipe.
                     tar.finish();
                 }
@@ -147,5 +147,29 @@ final class LayerUnpacker {
             case WHITEOUT -> TarConstants.LF_CHR;
             case DEVICE -> throw new IllegalArgumentException("devices are not unpacked");
         };
+    }
+
+    /** Notes whether tar has stopped reading. */
+    private static final class Pipe extends FilterOutputStream {
+
+        private boolean broken;
+
+        Pipe(OutputStream out) {
+            super(out);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int count) throws IOException {
+            try {
+                out.write(bytes, offset, count);
+            } catch (IOException e) {
+                broken = true;
+                throw e;
+            }
+        }
+
+        /** {@link SystemTool#finish} flushes, and reports a failure. */
+        @Override
+        public void flush() {}
     }
 }
