@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.ImageHealth;
+import io.lazuli.host.ImageOptions;
 import io.lazuli.host.ImageProcess;
+import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.JobProtocol;
@@ -16,8 +18,14 @@ import io.lazuli.host.ScaleRule;
 import io.lazuli.host.Sizing;
 import io.lazuli.host.VolumeMount;
 import io.lazuli.host.VolumeOptions;
+import io.lazuli.host.container.Container;
+import io.lazuli.host.container.ContainerFiles;
 import io.lazuli.host.ids.OwnedFiles;
+import io.lazuli.host.image.UnpackedImage;
 import io.lazuli.host.volume.VolumeWriter;
+import io.lazuli.packing.image.ImageConfig;
+import io.lazuli.packing.image.ImageException;
+import io.lazuli.packing.image.ImageManifest;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
@@ -102,10 +110,22 @@ class ImageRunTest extends ImageFixture {
     }
 
     @Test
-    void theMostLayersLieOnEachOther() {
-        IntStream.rangeClosed(3, 127).forEach(number -> image.layer(new TestTar().file("top", "layer " + number + "\n")));
-        run("cat /top");
-        assertLogged("layer 127");
+    void theMostLayersMountBelowAnyPath() throws IOException, ImageException {
+        record Layers(ImageConfig config, List<Path> layers) implements UnpackedImage {
+            @Override
+            public void close() {}
+        }
+        Path top = directory.toAbsolutePath().resolve("host/layers/it's a, b: \\$c");
+        List<Path> layers = IntStream.rangeClosed(1, 127).mapToObj(number -> top.resolve("%025d".formatted(number))).toList();
+        for (Path layer : layers) {
+            Path etc = Files.createDirectories(layer.resolve("etc"));
+            Files.writeString(etc.resolve("passwd"), "root:x:0:0::/" + layer.getFileName());
+        }
+        Layers unpacked = new Layers(ImageManifest.parse(image.manifest()).image(image.config()).config(), layers);
+        try (Container container = new Container(new EmptyNetworks(), Files.createDirectory(top.resolve("run")))) {
+            ContainerFiles mounted = container.mount(unpacked, InstanceKey.parse(KEY), ImageOptions.NONE, List.of(), "");
+            assertEquals("/" + layers.getLast().getFileName(), mounted.variables().get("HOME"));
+        }
     }
 
     @Test
