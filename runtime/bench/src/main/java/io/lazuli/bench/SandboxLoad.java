@@ -60,7 +60,7 @@ final class SandboxLoad {
                     millis.computeIfAbsent(name, first -> new ArrayList<>()).add(startMillis(admin, name, role));
                 }
             }
-            String what = "from `scale` to Ready, " + (role.equals("program") ? "a program" : "a role host");
+            String what = "from `scale` to Ready, " + (role.equals("host") || role.equals("web") ? "a role host" : "a " + role);
             double without = medianSeconds(millis.get(deployments.getFirst()));
             double with = medianSeconds(millis.get(deployments.getLast()));
             table.seconds(what, cloud.nodes(), without);

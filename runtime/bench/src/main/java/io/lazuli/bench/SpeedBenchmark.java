@@ -39,7 +39,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
 
     enum Part {
         START, PEER, ENTITIES, QUEUE_ROLE, BLOBS, SWAP, GATEWAY, TLS, WORKFLOWS, SLEEPERS, SANDBOX, DECISION, DATABASE, TOKEN,
-        SIGN_IN, RESTORE, ARCHIVE, CHANGES, STEP_COST, NETWORK, VOLUME
+        SIGN_IN, RESTORE, ARCHIVE, CHANGES, STEP_COST, NETWORK, VOLUME, IMAGE
     }
 
     @Option(names = "--distribution", required = true, description = "The distribution to measure.")
@@ -59,7 +59,8 @@ public final class SpeedBenchmark implements Callable<Integer> {
 
     @Option(names = "--parts", split = ",",
             description = "What to measure. GATEWAY needs nginx and wrk, SANDBOX bubblewrap, DATABASE pgbench and haproxy."
-                    + " ARCHIVE needs pgbench, NETWORK wrk, VOLUME python3. TLS and the parts after it run only if named.")
+                    + " ARCHIVE needs pgbench, NETWORK wrk, VOLUME python3, IMAGE buildah."
+                    + " TLS and the parts after it run only if named.")
     private Set<Part> parts = EnumSet.range(Part.START, Part.GATEWAY);
 
     @Option(names = "--nodes", split = ",", defaultValue = "1,3", description = "The sizes of the clouds.")
@@ -142,6 +143,9 @@ public final class SpeedBenchmark implements Callable<Integer> {
             if (parts.contains(Part.NETWORK) && nodes == 1) {
                 new NetworkLoad(cloud(distribution, nodes), directory, connections, table)
                         .measure(rounds, STARTS_PER_ROUND * roundCount);
+            }
+            if (parts.contains(Part.IMAGE) && nodes == 1) {
+                new ImageLoad(cloud(distribution, nodes), directory).measure(STARTS_PER_ROUND * roundCount, table);
             }
             if (parts.contains(Part.VOLUME)) {
                 new VolumeLoad(cloud(distribution, nodes), table, roundCount).measure(directory, megabytes);
