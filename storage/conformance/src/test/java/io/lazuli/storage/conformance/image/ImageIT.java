@@ -112,10 +112,10 @@ class ImageIT {
     @Order(4)
     void aComposeFileKeepsEveryCountThroughADrain() throws IOException {
         machine.lazuli(DEPLOY_SHOP);
-        assertEquals(1, count());
+        assertEquals(0, count());
         assertEquals("", machine.run("ss", "-Hltn", "sport = 6379 or sport = 8080"));
         String node = nodeOfVolume();
-        Process load = machine.start("python3 images/load.py shop.localhost /cgi-bin/count 5");
+        Process load = machine.start("python3 images/load.py shop.localhost /cgi-bin/count?1 5");
 
         machine.lazuli("node drain " + node);
         machine.lazuli("node resume " + node);
@@ -123,7 +123,7 @@ class ImageIT {
         List<String> answers = answersOf(load);
         System.out.println("A drain of Redis had " + answers.size() + " requests");
         assertEquals(List.of(), answers.stream().filter(answer -> !answer.matches("[0-9]+")).toList());
-        assertEquals(answers.size() + 2, count());
+        assertEquals(answers.size(), count());
         assertNotEquals(node, nodeOfVolume());
     }
 
@@ -144,14 +144,14 @@ class ImageIT {
     void aContainerEndsWithItsKilledNodeAndStartsAgainWithoutTheRegistry() throws IOException {
         machine.run("kill", machine.run("cat", "registry.pid"));
         Await.until("the registry has ended", () -> machine.run("ss", "-Hltn", "src " + REGISTRY).isEmpty());
-        long counted = count();
+        long counted = Long.parseLong(get("shop", "cgi-bin/count?1"));
 
         machine.run("kill", "-9", machine.pidOf(nodeOfVolume()));
         Await.until("Redis has ended", () -> machine.run("ps", "-eo", "stat=,comm=").lines()
                 .noneMatch(line -> line.matches("[^Z].* redis-server")));
         machine.lazuli("up --timeout 300");
 
-        assertEquals(counted + 1, count());
+        assertEquals(counted, count());
     }
 
     @Test
@@ -170,7 +170,7 @@ class ImageIT {
         machine.lazuli("start shop");
         machine.lazuli("start site");
 
-        assertEquals(counted + 1, count());
+        assertEquals(counted, count());
         assertEquals((FIRST_ID_AFTER_RESTORE + REDIS_USER) + ":" + (FIRST_ID_AFTER_RESTORE + REDIS_GROUP) + ":600",
                 machine.runAsRoot("find", "cloud", "-name", "appendonly.aof.manifest", "-printf", "%U:%G:%m"));
         assertEquals("two", get("site", ""));
@@ -198,7 +198,7 @@ class ImageIT {
 
     private static long count() {
         return Long.parseLong(machine.run("curl", "-fsS", "--retry", "120", "--retry-delay", "1", "--retry-max-time", "180",
-                "-H", "Host: shop.localhost", SealedMachine.GATEWAY + "cgi-bin/count"));
+                "-H", "Host: shop.localhost", SealedMachine.GATEWAY + "cgi-bin/count?0"));
     }
 
     private static String get(String deployment, String path) {
