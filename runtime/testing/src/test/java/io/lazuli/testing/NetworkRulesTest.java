@@ -23,6 +23,8 @@ import io.lazuli.service.projects.ProjectData;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
+import io.lazuli.testsupport.TestImage;
+import io.lazuli.testsupport.TestTar;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -241,6 +243,41 @@ class NetworkRulesTest {
         deployWorker("racer", "racing", "");
         assertTrue(Blocking.await(node.require(FabricService.class).holdings()).stream()
                 .anyMatch(one -> one.name().equals("racer") && one.tenancy().network()));
+    }
+
+    @Test
+    void anImageHasPortsAndKeepsItsLimitsOnTheSharedNetwork() throws IOException {
+        String backups = files.resolve("images").toString();
+        List.of("boxed", "free").forEach(name -> cloud.command("project", "create", name, "--no-sandbox"));
+        cloud.command("network", "egress", "boxed", "none");
+        cloud.command("network", "close", "198.51.100.3");
+        Path folder = Files.createDirectory(files.resolve("box"));
+        new TestImage().layer(new TestTar()).command("/serve").writeArchive(folder.resolve("db.tar"), "db:1");
+        Files.writeString(folder.resolve("service.conf"), """
+                roles.db { kind = worker, image = "./db.tar", ports.sql = 5432, any-port = true, aliases = [My_db] }
+                roles.plain { kind = worker, command = [sh] }
+                """);
+
+        String warnings = cloud.command("deploy", folder.toString(), "--name", "box", "--project", "boxed",
+                "--count", "db=0", "--count", "plain=0").error();
+        assertTrue(warnings.contains("role 'plain' is no image"), warnings);
+        cloud.command("network", "share", "box/db", "sql", "--with", "free");
+        String shown = cloud.command("network", "boxed").text();
+        assertTrue(shown.contains("db.box.internal:*") && shown.contains("db.box.internal:5432 with free"), shown);
+
+        Map<String, String> owner = Map.of("LAZULI_ADMIN_TOKEN",
+                cloud.command("token", "create", "boxer", "--role", "owner", "--project", "boxed").text().strip());
+        cloud.command("grant", "boxer", "owner", "--scope", "project/free");
+        assertTrue(cloud.run(owner, "project", "move", "deployment/box", "free").error().contains("owner in the cloud"));
+
+        cloud.command("backup", backups);
+        cloud.command("rm", "box", "--purge");
+        lose("boxed");
+        cloud.command("project", "create", "boxed", "--no-sandbox");
+        cloud.command("network", "close", "198.51.100.3", "--remove");
+        cloud.command("restore", backups, "--deployment", "box");
+        assertEquals(shown, cloud.command("network", "boxed").text());
+        cloud.command("rm", "box", "--purge");
     }
 
     /** As a recovery may. */
