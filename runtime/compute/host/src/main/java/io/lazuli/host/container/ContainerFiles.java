@@ -79,7 +79,7 @@ public final class ContainerFiles {
      */
     private void mountLayers(List<Path> layers) throws IOException {
         String lower = layers.reversed().stream().map(layer -> layer.getFileName().toString()).collect(Collectors.joining(":"));
-        shell.run("its layers cannot be mounted; that needs Linux 5.11, and a data directory on a file system such as ext4 or XFS",
+        shell.run("its layers cannot be mounted; that needs Linux 5.11, and a data directory on ext4, XFS or the like",
                 "cd " + quote(layers.getFirst().getParent()),
                 "LIBMOUNT_FORCE_MOUNT2=always mount -n -t overlay -o userxattr,volatile,lowerdir=" + quote(lower)
                         + ",upperdir=/proc/self/fd/3/upper,workdir=/proc/self/fd/3/work overlay " + ROOT

@@ -118,7 +118,7 @@ public final class Containers {
     private String manifestOf(ImageOptions image) {
         return findManifest(image).orElseThrow(() -> new StartFailure(StartFailure.Kind.LASTING,
                 "the image is stored for " + String.join(" and ", new TreeSet<>(image.manifests().keySet()))
-                        + ", but the node's processor is " + support.architecture() + "; deploy an image that has this platform"));
+                        + ", but the node's processor is " + support.architecture() + "; deploy an image for it"));
     }
 
     private Optional<String> findManifest(ImageOptions image) {

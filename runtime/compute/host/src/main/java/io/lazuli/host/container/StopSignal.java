@@ -14,9 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Delivers the stop signal to a container. The kernel drops a signal that its pid 1 does not expect, where any other process would
- * die. Such a pid 1 is suspended instead, its descendants get the signal, and the container is over when they have ended. For one
- * thread; blocks.
+ * Delivers the stop signal to a container. The kernel drops a signal that its pid 1 does not expect. Such a pid 1 is suspended
+ * instead, its descendants get the signal, and the container is over when they have ended. For one thread; blocks.
  */
 final class StopSignal {
 
