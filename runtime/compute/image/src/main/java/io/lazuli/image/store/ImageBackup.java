@@ -98,7 +98,7 @@ record ImageBackup(ImageBlobs blobs, UploadReceipts receipts, ImageReferences re
         long inBlob = offset - HEADER_BYTES;
         // A read ends with its chunk, so that the next one does not fetch that again.
         return blobs.read(digest, inBlob, TransferLimits.MAX_READ_BYTES - inBlob % TransferLimits.MAX_READ_BYTES)
-                .orElseThrow(() -> new BackupException(Reason.GONE, "the image blob " + digest + " has been collected meanwhile"));
+                .orElseThrow(() -> new BackupException(Reason.GONE, "the blob " + digest + " has been collected meanwhile"));
     }
 
     @Override

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Manifests, configurations and layers as blobs of the internal account, named by their digests. It checks no rights, and blocks. */
+/** Manifests, configurations and layers as blobs of the internal account, named by digest. It checks no rights, and blocks. */
 final class ImageBlobs {
 
     static final String CONTAINER = "images";

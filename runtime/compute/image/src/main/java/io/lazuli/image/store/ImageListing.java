@@ -22,10 +22,12 @@ record ImageListing(ImageBlobs blobs, ImageReferences references) {
         Map<Pinned, ImageApi.Image> images = new LinkedHashMap<>();
         for (DeploymentImages deployment : deployments) {
             for (Used used : deployment.images()) {
+                ImageApi.Use use =
+                        new ImageApi.Use(deployment.deployment(), deployment.project(), used.versions(), used.current());
                 images.computeIfAbsent(used.image(), image -> new ImageApi.Image(image.reference(), image.digest(),
                                 image.manifests().keySet().stream().sorted().toList(),
                                 DeploymentImages.sizeBytes(used.blobs().stream()), used.isDamaged(stored), new ArrayList<>()))
-                        .uses().add(new ImageApi.Use(deployment.deployment(), deployment.project(), used.versions(), used.current()));
+                        .uses().add(use);
             }
         }
         return new ImageApi.Images(images.values().stream().sorted(Comparator.comparing(ImageApi.Image::reference)).toList(),

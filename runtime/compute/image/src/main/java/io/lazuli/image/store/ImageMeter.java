@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/** Bills each project for its distinct blobs. What other projects have changes no bill, so none tells it. One thread at a time. */
+/** Bills each project for its distinct blobs, so no bill tells what other projects have. One thread at a time. */
 final class ImageMeter {
 
     /** The word in bills. */
@@ -32,7 +32,8 @@ final class ImageMeter {
         countedUntilNanos = OptionalLong.of(fromNanos + TimeUnit.SECONDS.toNanos(seconds));
         if (seconds > 0) {
             shares(deployments).forEach((name, bytes) -> usage.add(
-                    new UsageKey(Owner.deployment(name), Meter.STORAGE, RESOURCE, ""), Math.min(seconds, MAX_GAP_SECONDS) * bytes));
+                    new UsageKey(Owner.deployment(name), Meter.STORAGE, RESOURCE, ""),
+                    Math.min(seconds, MAX_GAP_SECONDS) * bytes));
         }
     }
 

@@ -40,7 +40,8 @@ public final class NodeImageStore implements Service {
     @Override
     public void start(ServiceContext node) {
         ImageSettings settings = ImageSettings.of(node.config());
-        SystemBlobs<RuntimeException> system = new SystemBlobs<>(node.require(Partitions.Services.class).blobs(), Blocking::await);
+        SystemBlobs<RuntimeException> system =
+                new SystemBlobs<>(node.require(Partitions.Services.class).blobs(), Blocking::await);
         LostBlobSearch losses = node.require(LostBlobSearch.class);
         ImageBlobs blobs = new ImageBlobs(system, name -> losses.isGone(SystemBlobs.ACCOUNT, ImageBlobs.CONTAINER, name));
         UploadReceipts receipts = new UploadReceipts(system);
@@ -56,7 +57,8 @@ public final class NodeImageStore implements Service {
         node.provide(ImageContents.class, new ImageBackup(blobs, receipts, references, node.formatLevel()));
         node.provide(ProjectData.class, resource -> resource.kind() != Resource.Kind.PROJECT
                 ? CompletableFuture.completedStage(null)
-                : CompletableFuture.runAsync(() -> receipts.ofProject(resource.name()).forEach(receipts::delete), node.blocking()));
+                : CompletableFuture.runAsync(
+                        () -> receipts.ofProject(resource.name()).forEach(receipts::delete), node.blocking()));
         node.routes(new ImageRoutes(store, new ImageListing(blobs, references)::visibleIn)::addTo);
 
         long roundMillis = settings.unusedGraceMillis() / UnusedBlobs.ROUNDS_OF_GRACE;
