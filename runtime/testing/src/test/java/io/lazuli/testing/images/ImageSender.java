@@ -65,7 +65,7 @@ record ImageSender(AdminClient client, String deployment, Path scratch) {
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
             // Each package is new, and so makes a version.
             zip.setComment(UUID.randomUUID().toString());
-            zip.putNextEntry(new ZipEntry("service.conf"));
+            zip.putNextEntry(new ZipEntry("META-INF/lazuli/service.conf"));
             zip.write(lock.addedTo("roles.web { kind = web, image = \"registry.invalid/app:1\", port = 80, instances = 0 }\n")
                     .getBytes(StandardCharsets.UTF_8));
         }

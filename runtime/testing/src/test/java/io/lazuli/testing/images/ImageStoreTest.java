@@ -82,7 +82,7 @@ class ImageStoreTest {
 
     @BeforeAll
     static void start() {
-        cloud = TestCloud.startWith(() -> List.of(new Probe()), 1, "lazuli.images.unused-grace = 2s");
+        cloud = TestCloud.startWith(() -> List.of(new Probe()), 1, "lazuli.images.unused-grace = 3s");
         Await.until("the cloud knows images", () -> cloud.formatLevel(NODE).hasReached(FormatLevel.IMAGES));
         cloud.command("project", "create", "red", "--no-sandbox");
         cloud.command("project", "create", "blue", "--no-sandbox");
