@@ -145,7 +145,7 @@ class ImageStoreTest {
                 List.of(new ImageApi.Use("shop", "red", List.of(2), true), new ImageApi.Use("shop", "red", List.of(1), false)),
                 listed.images().stream().flatMap(image -> image.uses().stream()).toList());
         Await.until("it is billed", () -> cloud.command("usage", "--project", "red", "--csv").text().contains("image"));
-        assertTrue(cloud.command("audit").text().contains("image-manifests"));
+        Await.until("it is audited", () -> cloud.command("audit", "--json").text().contains("image-manifests"));
     }
 
     @Test
@@ -171,7 +171,7 @@ class ImageStoreTest {
     @Order(5)
     void aRestoreBringsTheImagesOfItsVersionsAndNoOthers() throws IOException {
         cloud.command("restore", backups(), "--deployment", "shop");
-        cloud.command("restore", backups(), "--deployment", "shop", "--replace", "--yes");
+        cloud.command("restore", backups(), "--deployment", "shop", "--replace");
 
         awaitStored(FIRST, SECOND);
         assertEquals(2, red.client().call(ImageApi.LIST).images().size());
@@ -186,7 +186,7 @@ class ImageStoreTest {
         cloud.awaitStatus("a node warns", status -> status.toString().contains("of deployment 'shop' is damaged"));
 
         backUp();
-        cloud.command("restore", backups(), "--deployment", "shop", "--replace", "--yes");
+        cloud.command("restore", backups(), "--deployment", "shop", "--replace");
 
         awaitStored(SECOND);
         cloud.awaitStatus("the warning ends", status -> !status.toString().contains("is damaged"));
