@@ -1,6 +1,5 @@
 package io.lazuli.packing;
 
-import io.lazuli.packing.image.ImageLock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,14 +30,13 @@ public final class PackageDraft {
         return ARCHIVE.matcher(reference).matches();
     }
 
-    /** The folder's {@code service.conf}, if it names images. Nothing else of the folder is read. */
-    public static Optional<String> confWithImages(Path folder) throws IOException, PackingException {
+    /** The folder's {@code service.conf}. Nothing else of the folder is read. */
+    public static Optional<String> serviceConf(Path folder) throws IOException, PackingException {
         Optional<String> path = confPath(folder);
         if (path.isEmpty() || !(DiskFolder.itemAt(folder.resolve(path.get())) instanceof Item.File file)) {
             return Optional.empty();
         }
-        String text = Tree.text(path.get(), file);
-        return text.contains("image") && !ImageLock.references(text).isEmpty() ? Optional.of(text) : Optional.empty();
+        return Optional.of(Tree.text(path.get(), file));
     }
 
     private static Optional<String> confPath(Path folder) {

@@ -16,9 +16,9 @@ record ImageFolder(Path folder, String text, List<String> references, Console co
 
     static Optional<ImageFolder> of(Path folder, Console console) {
         return LocalPackage.packing(folder.toString(), () -> {
-            Optional<String> text = PackageDraft.confWithImages(folder);
-            return text.isEmpty() ? Optional.empty()
-                    : Optional.of(new ImageFolder(folder, text.get(), ImageLock.references(text.get()), console));
+            String text = PackageDraft.serviceConf(folder).orElse("");
+            List<String> references = text.contains("image") ? ImageLock.references(text) : List.of();
+            return references.isEmpty() ? Optional.empty() : Optional.of(new ImageFolder(folder, text, references, console));
         });
     }
 
