@@ -15,6 +15,8 @@ record ImageLayout(long startedSeconds, List<String> volumes) {
 
     /** For so long an entrypoint may prepare what it prepares again at the next start. */
     private static final long START_SECONDS = 60;
+    /** In a directory of this name, s6 and runit note whether a service runs. */
+    private static final String SUPERVISOR_STATE = "supervise";
     private static final Pattern CONFIGURATION = Pattern.compile("(?s).*\\.(conf|cnf|cfg|ini|env|properties)");
     private static final Pattern PREPARED = Pattern.compile("""
             /(usr|bin|sbin|lib)/.* | .*/(etc|\\.?conf(ig)?|conf\\.d|webapps|static|assets)/.* | .*/\\.[^/]*
@@ -44,7 +46,8 @@ record ImageLayout(long startedSeconds, List<String> volumes) {
     private static boolean isDisposable(String file) {
         List<String> names = List.of(file.split("/", -1));
         return DisposableFiles.isFile(names.getLast()) || names.subList(1, names.size() - 1).stream()
-                .anyMatch(name -> name.endsWith("_temp") || DisposableFiles.isDirectory(name, name));
+                .anyMatch(name -> name.endsWith("_temp") || name.equals(SUPERVISOR_STATE)
+                        || DisposableFiles.isDirectory(name, name));
     }
 
     /** A file that is older than the run was only copied, or given to another owner. */

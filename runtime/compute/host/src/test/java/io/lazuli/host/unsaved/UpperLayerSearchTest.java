@@ -28,7 +28,7 @@ class UpperLayerSearchTest {
     @Test
     void pidFilesCachesLogsAndSettingsNeverCount() throws IOException {
         write("run/nginx.pid", "var/cache/nginx/a", "var/lib/nginx/body/1", "opt/nginx/proxy_temp/1", "var/log/a", "tmp/a",
-                "root/.cache/a", "etc/nginx/conf.d/default.conf");
+                "root/.cache/a", "etc/nginx/conf.d/default.conf", "etc/s6/app/supervise/status");
         Files.createFile(upper.resolve("etc/hosts"));
 
         assertEquals(List.of(), search(0));
