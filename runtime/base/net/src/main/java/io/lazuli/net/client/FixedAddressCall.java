@@ -1,16 +1,19 @@
 package io.lazuli.net.client;
 
 import io.lazuli.net.certificate.KeyStores;
+import io.netty.channel.ChannelConfig;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.TrustOptions;
+import io.vertx.core.net.impl.ConnectionBase;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -64,11 +67,13 @@ public final class FixedAddressCall extends InputStream {
 
     private record Failure(Throwable cause) implements Event {}
 
-    /** The demand for pieces limits it. */
+    /** {@link #throttle} limits it, but for what the socket has received already. */
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
     private final Context context;
     private final HttpClientAgent client;
     private final Duration idleTimeout;
+    /** Only for the event loop. */
+    private ChannelConfig socket;
     private HttpClientResponse response;
     private InputStream piece = InputStream.nullInputStream();
     private boolean ended;
@@ -96,14 +101,26 @@ public final class FixedAddressCall extends InputStream {
 
     private void begin(Request request) {
         Future.succeededFuture(request).map(FixedAddressCall::optionsOf).compose(client::request)
-                .compose(open -> request.body().map(open::send).orElseGet(open::send))
+                .compose(open -> write(open, request.body()))
                 .onFailure(cause -> events.add(new Failure(cause)))
                 .onSuccess(answer -> {
                     events.add(new Head(answer));
-                    answer.pause().exceptionHandler(cause -> events.add(new Failure(cause)))
-                            .handler(bytes -> events.add(new Piece(bytes))).endHandler(end -> events.add(new End()))
-                            .fetch(MAX_WAITING_PIECES);
+                    answer.exceptionHandler(cause -> events.add(new Failure(cause))).endHandler(end -> events.add(new End()));
+                    answer.handler(bytes -> {
+                        events.add(new Piece(bytes));
+                        throttle();
+                    });
                 });
+    }
+
+    private Future<HttpClientResponse> write(HttpClientRequest open, Optional<String> body) {
+        socket = ((ConnectionBase) open.connection()).channel().config();
+        return body.map(open::send).orElseGet(open::send);
+    }
+
+    /** A response that is paused in Vert.x can lose its end when the server closes the connection. */
+    private void throttle() {
+        socket.setAutoRead(events.size() < MAX_WAITING_PIECES);
     }
 
     private static RequestOptions optionsOf(Request request) {
@@ -147,7 +164,7 @@ public final class FixedAddressCall extends InputStream {
                 case Head head -> response = head.response();
                 case Piece next -> {
                     piece = new ByteArrayInputStream(next.bytes().getBytes());
-                    context.runOnContext(now -> response.fetch(1));
+                    context.runOnContext(now -> throttle());
                 }
                 case End end -> ended = true;
                 case Failure(Throwable cause) ->
