@@ -139,7 +139,9 @@ public final class ContainerFiles {
      */
     void mountCgroups(Map<String, Path> groups) throws IOException {
         shell.run("the cgroups cannot be protected", "(while read -r source point type options rest; do case $type,$options in"
-                + " cgroup,rw*|cgroup2,rw*) mount -n -o remount,bind,ro \"$point\" || exit;; esac; done </proc/self/mounts)");
+                + " cgroup,rw*|cgroup2,rw*) mount -n -o remount,bind,ro \"$point\""
+                // A mount that is covered, or below a closed directory, is out of runc's reach too.
+                + " || [ ! -e \"$(printf %b \"$point\")/cgroup.procs\" ] || exit;; esac; done </proc/self/mounts)");
         for (Map.Entry<String, Path> group : groups.entrySet()) {
             if (Files.exists(group.getValue().resolve("cgroup.controllers"))) {
                 binds.put(CGROUPS, stageGroup("unified", group.getValue()));

@@ -26,11 +26,6 @@ public final class OwnedFiles {
         return kibibytes.isEmpty() ? 0 : Long.parseLong(kibibytes) << 10;
     }
 
-    /** Gives one file or directory to these ids of an image. */
-    public static void chown(Path path, int uid, int gid) throws IOException {
-        run("chown", "-h", owner(uid, gid), path.toAbsolutePath().toString());
-    }
-
     /** Gives a whole tree to these ids of an image. */
     public static void chownTree(Path top, int uid, int gid) throws IOException {
         run("chown", "-hRP", owner(uid, gid), top.toAbsolutePath().toString());

@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 /** Gives each image a network without a link. Every probe passes. */
 final class EmptyNetworks implements SandboxNetworks, NetworkNamespace {
 
+    /** Commands that change the machine's mounts for each container. */
+    volatile String mounts = ":";
+
     @Override
     public String problem() {
         return "";
@@ -62,7 +65,8 @@ final class EmptyNetworks implements SandboxNetworks, NetworkNamespace {
 
     @Override
     public List<String> imagePrefix() throws IOException {
-        return Stream.concat(IdSpace.get().enter().stream(), Stream.of("unshare", "--net")).toList();
+        return Stream.concat(IdSpace.get().enter().stream(),
+                Stream.of("unshare", "--net", "--mount", "--cgroup", "sh", "-ec", mounts + "; exec \"$@\"", "sh")).toList();
     }
 
     @Override

@@ -58,6 +58,7 @@ abstract class ImageFixture extends AgentFixture {
     private static Path jar;
     private static String digest;
     final FakeVolumes volumes = new FakeVolumes(() -> directory.toAbsolutePath().resolve("odd, 'volumes': $x"));
+    final EmptyNetworks networks = new EmptyNetworks();
     volatile CompletableFuture<?> store = CompletableFuture.completedFuture(null);
     TestImage image;
     RoleKind kind = RoleKind.WORKER;
@@ -156,7 +157,7 @@ abstract class ImageFixture extends AgentFixture {
 
     @Override
     SandboxNetworks networks() {
-        return new EmptyNetworks();
+        return networks;
     }
 
     @Override

@@ -65,6 +65,14 @@ class ImageRunTest extends ImageFixture {
     }
 
     @Test
+    void anImageStaysInItsGroupOfCgroup2AlsoBesideCoveredMounts() throws IOException {
+        networks.mounts = "top=/sys/fs/cgroup; mount -n -t tmpfs none $top; mkdir $top/covered;"
+                + " for point in $top/covered $top; do mount -n -t cgroup2 -o nosuid,nodev,noexec none $point; done";
+        check("[ \"`cat /proc/1/cgroup`\" = \"`cat /proc/self/cgroup`\" ]", NEVER_MILLIS);
+        assertEquals(read(ProcessHandle.current().pid(), "cgroup"), read(run("true"), "cgroup"));
+    }
+
+    @Test
     void aProgramThatChangesItsUserCanOpenItsOutput() {
         needSubordinateIds();
         run("su app -c 'echo as-$(id -u) >/dev/stdout; echo error >/dev/stderr'");
