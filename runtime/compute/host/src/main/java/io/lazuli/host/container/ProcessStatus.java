@@ -32,6 +32,10 @@ record ProcessStatus(String text) {
         return !text.isEmpty() && !(field("State").startsWith("Z") && field("Threads").equals("1"));
     }
 
+    boolean isRunnable() {
+        return field("State").startsWith("R");
+    }
+
     boolean isSleeping() {
         return field("State").startsWith("S");
     }

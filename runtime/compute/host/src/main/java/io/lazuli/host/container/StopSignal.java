@@ -34,6 +34,7 @@ final class StopSignal {
     private final ProcessHandle program;
     private int looksExpected;
     private int looksUnexpected;
+    private String lastCounters = "";
     private boolean sent;
     private Optional<List<ProcessHandle>> descendants = Optional.empty();
 
@@ -72,7 +73,7 @@ final class StopSignal {
             looksExpected = LOOKS;
         } else if (status.blocksOrIgnores(number) || (status.isSleeping() && place.length() <= 1)) {
             looksExpected++;
-        } else {
+        } else if (!status.isRunnable() || hasAdvanced()) {
             looksUnexpected++;
         }
         sent = looksExpected == LOOKS || looksUnexpected == LOOKS;
@@ -83,6 +84,13 @@ final class StopSignal {
             descendants = Optional.of(program.descendants().toList());
             send(number, descendants.get());
         }
+    }
+
+    /** The mask stays hidden while a process that was woken in {@code sigtimedwait} waits for a processor. */
+    private boolean hasAdvanced() {
+        String before = lastCounters;
+        lastCounters = ProcessStatus.read(program, "stat");
+        return !lastCounters.equals(before);
     }
 
     private static void send(int signal, List<ProcessHandle> processes) throws IOException {

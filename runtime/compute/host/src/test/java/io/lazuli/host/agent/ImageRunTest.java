@@ -184,6 +184,14 @@ class ImageRunTest extends ImageFixture {
     }
 
     @Test
+    void theStopSignalPassesAShellThatNeverSleeps() {
+        start("(trap 'echo below; exit' TERM" + WAIT + ") & while :; do :; done");
+        awaitLog(KEY, log -> log.contains("begun"));
+        stop();
+        assertLogged("below");
+    }
+
+    @Test
     void aFailedStartNamesItsCause() {
         assertFails("the image names no program");
         image.command("absent");
