@@ -71,7 +71,7 @@ record SurvivingDirectory(Path top, Optional<Marker> marker) {
         try (InputStream output = copy.getInputStream()) {
             String error = new String(output.readNBytes(MAX_ERROR_BYTES), StandardCharsets.UTF_8);
             output.transferTo(OutputStream.nullOutputStream());
-            if (copy.onExit().join().exitValue() != 0) {
+            if (copy.onExit().join().exitValue() != 0 && source.owners().isWithinReach()) {
                 return Optional.of(error.lines().findFirst().orElse("cp has failed"));
             }
         }

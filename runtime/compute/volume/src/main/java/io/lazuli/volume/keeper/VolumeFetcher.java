@@ -5,7 +5,9 @@ import io.lazuli.fabric.volume.Snapshot.Cause;
 import io.lazuli.fabric.volume.SnapshotRoot;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeHome.Move;
+import io.lazuli.host.ids.IdSpace;
 import io.lazuli.volume.snapshot.SnapshotDamagedException;
+import io.lazuli.volume.snapshot.SnapshotReader;
 import io.lazuli.volume.snapshot.TrackedDirectory;
 import io.lazuli.volume.store.VolumePacks;
 import java.io.IOException;
@@ -74,6 +76,7 @@ final class VolumeFetcher {
     private Optional<SnapshotRoot> fetch(Volume volume) throws IOException {
         LocalVolume local = records.local(volume);
         Optional<SnapshotRoot> root = VolumeRecords.rootOf(volume);
+        requireReplaceable(volume);
         if (root.isEmpty() || local.marker().isEmpty() || !Files.isDirectory(local.data())
                 || local.owners().problem().isPresent()) {
             local.delete();
@@ -87,6 +90,16 @@ final class VolumeFetcher {
         } catch (SnapshotDamagedException e) {
             records.noteDamage(volume, e);
             throw e;
+        }
+    }
+
+    /** A directory waits for the node's subordinate ids if its snapshot needs some too. It may be the last sound copy. */
+    void requireReplaceable(Volume volume) throws IOException {
+        Optional<String> problem = records.local(volume).owners().problem();
+        Optional<SnapshotRoot> root = VolumeRecords.rootOf(volume);
+        if (problem.isPresent() && root.isPresent() && !IdSpace.get().hasSubordinateIds()
+                && new SnapshotReader(context.packs().of(volume.id()), root.get()).hasOwners()) {
+            throw new IOException(problem.get());
         }
     }
 

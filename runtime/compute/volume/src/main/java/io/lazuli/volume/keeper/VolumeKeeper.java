@@ -152,6 +152,7 @@ final class VolumeKeeper {
                 continue;
             }
             if (retries.failuresOf(SALVAGE) >= MAX_SALVAGE_FAILURES && (isWanted(volume) || movesHere(volume))) {
+                fetcher.requireReplaceable(volume);
                 records.local(volume).setAside(context.ids().get());
                 records.inspectAgain();
             } else {

@@ -63,7 +63,7 @@ public final class VolumeOwners {
             ids = present;
             return Optional.empty();
         }
-        return Optional.of("its files have the " + noted.replaceAll("[^ -~]", "?") + ", but " + present
+        return Optional.of("its files are intact and need exactly the " + noted.replaceAll("[^ -~]", "?") + ", but " + present
                 .map(other -> "the node has the " + other.text() + "; put the former into /etc/subuid and /etc/subgid, then stop"
                         + " the node and start it again")
                 .orElseGet(IdSpace.get()::problem));

@@ -61,7 +61,8 @@ record VolumeHealth(Volume volume, Set<String> members, long nowMillis) {
                 (lost ? "has no usable directory on " + home.node() : "waits for " + home.node() + ", which is away")
                         + "; " + newestAge(),
                 home.lost(), "its instance starts on no other node until a person decides",
-                (lost ? "bring back the disk of " : "start ") + home.node() + ", which loses nothing; or give up "
+                (lost ? "bring back the disk or the subordinate ids of " : "start ") + home.node()
+                        + ", which loses nothing; or give up "
                         + (volume.newest().isPresent() ? "the writes since that snapshot" : "all its files")
                         + " with " + command("failover", ""));
     }

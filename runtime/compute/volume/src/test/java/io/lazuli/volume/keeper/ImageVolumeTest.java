@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.fabric.volume.Snapshot;
 import io.lazuli.fabric.volume.Snapshot.Cause;
 import io.lazuli.fabric.volume.VolumeHome;
 import io.lazuli.host.ImageOptions;
@@ -16,10 +17,16 @@ import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
 import io.lazuli.volume.snapshot.NodeWithIds;
+import io.lazuli.volume.snapshot.TarImport;
+import io.lazuli.volume.snapshot.tar.TarEntry;
+import io.lazuli.volume.snapshot.tar.TarWriter;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +42,53 @@ class ImageVolumeTest {
     @Test
     void aVolumeFollowsItsRoleToAnImageThroughFailoversAndBack(@TempDir Path directory) throws Exception {
         NodeWithIds.FIRST.run(directory, getClass(), "follow");
+    }
+
+    @Test
+    void aStartWithoutSubordinateIdsLosesNothingEvenAfterAFailover(@TempDir Path directory) throws Exception {
+        NodeWithIds.WITHOUT_RANGE.run(directory, getClass(), "awaitIds");
+    }
+
+    /** A JVM keeps its ids, so the note comes and goes instead. */
+    static void awaitIds(Path directory) throws Exception {
+        try (KeeperCloud cloud = new KeeperCloud(directory)) {
+            KeeperCloud.Node node = cloud.node("only");
+            node.run(IMAGE);
+            node.program.write("late");
+            Path note = startWithoutIds(node);
+            assertTrue(cloud.volume().home().lost().contains("intact"));
+            Files.delete(note);
+            node.settle();
+            assertEquals("late", node.program.read());
+            assertEquals("", cloud.volume().home().lost());
+
+            startWithoutIds(node);
+            Snapshot owned = snapshotWithOwners(cloud);
+            cloud.catalog.update(cloud.volume(), now -> now.append(owned).withHome(now.home().released()));
+            node.settle();
+            node.settle();
+            assertEquals(List.of(node.top()), LocalVolume.allIn(node.top().getParent()));
+            Files.delete(note);
+            node.settle();
+            assertEquals("late", cloud.textOf(cloud.snapshots(Cause.STRANDED).getFirst()));
+
+            startWithoutIds(node);
+            assertEquals("late", Files.readString(node.top().resolve("data/page")));
+        }
+    }
+
+    private static Path startWithoutIds(KeeperCloud.Node node) throws Exception {
+        Path note = Files.writeString(node.top().resolve("ids"), "user ids 200000:65536 and group ids 200000:65536\n");
+        node.crash();
+        node.settle();
+        assertNull(node.program);
+        return note;
+    }
+
+    private static Snapshot snapshotWithOwners(KeeperCloud cloud) throws IOException {
+        byte[] header = TarWriter.header(new TarEntry(new byte[] {'a'}, TarEntry.FILE, 0600, 0, 0, new byte[0], 999, 999));
+        var tar = new ByteArrayInputStream(Arrays.copyOf(header, 3 * header.length));
+        return Snapshot.of(0, Cause.MANUAL, TarImport.store(cloud.packs, Optional.empty(), "", tar, 1_000, true), "", "");
     }
 
     static void follow(Path directory) throws Exception {

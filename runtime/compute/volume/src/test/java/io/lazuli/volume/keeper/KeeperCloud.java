@@ -48,8 +48,8 @@ final class KeeperCloud implements Clock, AutoCloseable {
 
     final MemoryRowStore store = new MemoryRowStore();
     final VolumeCatalog catalog = new StoredVolumes(store, new ChangeHints());
+    final PackStore packs = new MemoryPacks();
     boolean storageWorks = true;
-    private final PackStore packs = new MemoryPacks();
     private final Path directory;
     private final List<Node> nodes = new ArrayList<>();
     private final AtomicLong millis = new AtomicLong(1_000_000);
