@@ -122,10 +122,12 @@ final class PortConnection implements BufferedConnection {
     }
 
     private long maxWaitNanos(ServedRole role, long nowNanos) {
-        if (role.demand() == null) {
-            long maxNanos = loop.times.instanceWaitNanos();
-            return route instanceof PortRoute.AnyPort && role.isWarmingUp(maxNanos, nowNanos) ? maxNanos
-                    : role.waitNanos(maxNanos, nowNanos);
+        long maxNanos = loop.times.instanceWaitNanos();
+        boolean anyPort = route instanceof PortRoute.AnyPort;
+        boolean warmingUp = anyPort && role.isWarmingUp(maxNanos, nowNanos);
+        // Calls to a port where nothing listens must not fill the places of held requests.
+        if (role.demand() == null || (anyPort && !warmingUp && !role.ready().isEmpty())) {
+            return warmingUp ? maxNanos : role.waitNanos(maxNanos, nowNanos);
         }
         return shared.majority || role.expectsInstance() ? role.holdNanos(shared.settings.hold().timeoutNanos(), nowNanos) : 0;
     }

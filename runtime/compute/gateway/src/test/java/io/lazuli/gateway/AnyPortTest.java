@@ -94,6 +94,16 @@ class AnyPortTest extends NetworkFixture {
     }
 
     @Test
+    void aClosedPortOfAReadyRoleIsResetSoonEvenIfItsRequestsAreHeld() throws Exception {
+        gateway.update(List.of(SHOP.withExposure(ANY).withOnDemand(true)), List.of(ready(first, ANY)));
+        passMillis(60_000);
+        Wire client = callFrom("shop", "job", UNDECLARED);
+        passMillis(1_000);
+        passMillis(10_000);
+        assertReset(client);
+    }
+
+    @Test
     void anAliasNeedsNoInstanceAndHoldsOnlyInItsDeployment() {
         list(ANY);
 
