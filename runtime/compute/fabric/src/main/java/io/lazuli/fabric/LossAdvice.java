@@ -72,7 +72,8 @@ final class LossAdvice {
             return "no flag can name this directory; copy it first, and let the program use a plainer name";
         }
         if (isOfImage) {
-            return "copy it first; --volume " + argumentFor(place.path()) + " keeps what later versions write there";
+            return "copy it first; --volume " + argumentFor(place.path()) + " keeps what later versions write there"
+                    + ", but then no update changes the image's own files in it";
         }
         return "--volume " + argumentFor(place.path()) + " keeps it" + (place.kind() == UnsavedPath.Kind.DIRECTORY ? ""
                 : ", but then no update changes the package's code in it; better give the data a directory of their own");
