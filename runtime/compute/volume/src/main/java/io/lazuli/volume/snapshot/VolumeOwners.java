@@ -63,10 +63,11 @@ public final class VolumeOwners {
             ids = present;
             return Optional.empty();
         }
+        // The usual remedy names a free range, which may be another one.
+        String remedy = "put the former into /etc/subuid and /etc/subgid";
         return Optional.of("its files are intact and need exactly the " + noted.replaceAll("[^ -~]", "?") + ", but " + present
-                .map(other -> "the node has the " + other.text() + "; put the former into /etc/subuid and /etc/subgid, then stop"
-                        + " the node and start it again")
-                .orElseGet(IdSpace.get()::problem));
+                .map(other -> "the node has the " + other.text() + "; " + remedy + ", then stop the node and start it again")
+                .orElseGet(() -> IdSpace.get().problem().replaceFirst("run 'sudo usermod[^']*'", remedy)));
     }
 
     /** Reads the note, and fails with the {@link #problem}. */

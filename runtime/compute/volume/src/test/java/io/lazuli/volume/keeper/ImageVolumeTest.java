@@ -57,6 +57,7 @@ class ImageVolumeTest {
             node.program.write("late");
             Path note = startWithoutIds(node);
             assertTrue(cloud.volume().home().lost().contains("intact"));
+            assertFalse(cloud.volume().home().lost().contains("usermod"));
             Files.delete(note);
             node.settle();
             assertEquals("late", node.program.read());
@@ -69,6 +70,7 @@ class ImageVolumeTest {
             node.settle();
             assertEquals(List.of(node.top()), LocalVolume.allIn(node.top().getParent()));
             Files.delete(note);
+            node.crash();
             node.settle();
             assertEquals("late", cloud.textOf(cloud.snapshots(Cause.STRANDED).getFirst()));
 
