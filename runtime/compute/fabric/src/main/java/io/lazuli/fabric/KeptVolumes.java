@@ -52,6 +52,9 @@ final class KeptVolumes {
                     && mounts.stream().noneMatch(other -> VolumeConf.overlap(mount, other, role.options()))) {
                 mounts.add(mount);
                 keysOf(role).putAll(VolumeKeys.of(mount));
+                // Without its own keys, a VOLUME within the kept volume would count as covered, and start without its data.
+                role.ownVolumes().stream().filter(inner -> inner.path().startsWith(mount.path() + "/"))
+                        .forEach(inner -> VolumeKeys.of(inner).forEach(keysOf(role)::putIfAbsent));
                 warnings.add("role '" + role.name() + "' keeps its volume '" + mount.name() + "', which that version lacks; "
                         + "'lazuli set' with --no-volume " + role.name() + "." + mount.name() + " takes it away");
             } else if (earlier.filter(old -> old.sizeBytes() < mount.sizeBytes()).isPresent()) {

@@ -14,6 +14,7 @@ import io.lazuli.host.CatalogId;
 import io.lazuli.host.ImageSupport;
 import io.lazuli.host.NodeCapacity;
 import io.lazuli.host.NodeReport;
+import io.lazuli.host.VolumeMount;
 import io.lazuli.kernel.FormatLevel;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,13 @@ class ImageAdmissionTest {
         List<RoleSpec> next = version(WEB + "web.volumes.data.path = /data");
         VolumeAdmission.requireSandbox(next, "default", false);
         assertTrue(VolumeAdmission.warnings(version(WEB), next).getFirst().contains("--no-volume web.data"));
+    }
+
+    @Test
+    void aRollbackFindsItsVolumeWithinThatOfTheLaterImage() {
+        Overrides kept = new KeptVolumes(version(WEB + "web.image = e"), version(WEB + "web.image = d")).keeping();
+        assertEquals(List.of("db", "db-data"),
+                roles(WEB + "web.image = d", kept.keys())[0].ownVolumes().stream().map(VolumeMount::name).toList());
     }
 
     @Test

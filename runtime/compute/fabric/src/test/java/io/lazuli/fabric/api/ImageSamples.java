@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Roles with the images {@code a} and {@code b} for amd64, and {@code c} for arm64. */
+/** Roles with the images {@code a} to {@code e}. Only {@code c} is for arm64, and only the last two declare a volume. */
 public final class ImageSamples {
 
     public static final ImageSupport ABLE = new ImageSupport("amd64", "", "");
@@ -17,16 +17,20 @@ public final class ImageSamples {
     public static final ImageSupport WITHOUT_RUNC = new ImageSupport("amd64", "install runc", "");
     public static final ImageSupport WITHOUT_IDS = new ImageSupport("amd64", "", "install uidmap");
 
-    private static final ImageLock LOCK =
-            new ImageLock(Map.of("a", entry("a", "amd64"), "b", entry("b", "amd64"), "c", entry("c", "arm64")));
+    private static final ImageLock LOCK = new ImageLock(Map.of("a", entry("a", "amd64"), "b", entry("b", "amd64"),
+            "c", entry("c", "arm64"), "d", entry("d", "amd64", "/db/data"), "e", entry("e", "amd64", "/db")));
 
     private ImageSamples() {}
 
     /** @param conf what is within {@code roles} */
     public static RoleSpec[] roles(String conf) {
+        return roles(conf, Map.of());
+    }
+
+    public static RoleSpec[] roles(String conf, Map<String, Map<String, String>> keys) {
         try {
-            return new PackageDescription(LOCK.addedTo("roles {\n" + conf + "\n}"), Optional.empty(), false).manifest().roles()
-                    .stream().map(role -> new RoleSpec(role.name(), role.kind(), "", role.isolation(), role.memoryMib(),
+            return new PackageDescription(LOCK.addedTo("roles {\n" + conf + "\n}"), Optional.empty(), false).manifest(keys)
+                    .roles().stream().map(role -> new RoleSpec(role.name(), role.kind(), "", role.isolation(), role.memoryMib(),
                             role.stopTimeoutMillis(), role.settings(), role.instances(), role.options()))
                     .toArray(RoleSpec[]::new);
         } catch (InvalidPackageException e) {
@@ -34,8 +38,8 @@ public final class ImageSamples {
         }
     }
 
-    private static ImageLock.Entry entry(String digit, String architecture) {
+    private static ImageLock.Entry entry(String digit, String architecture, String... volumes) {
         String digest = "sha256:" + digit.repeat(64);
-        return new ImageLock.Entry(digest, Map.of(architecture, digest), List.of(), List.of());
+        return new ImageLock.Entry(digest, Map.of(architecture, digest), List.of(volumes), List.of());
     }
 }
