@@ -19,6 +19,9 @@ final class DependencyConf {
     static final String STARTS_AFTER = "starts-after";
     static final List<String> KEYS = List.of(DEPENDS_ON, STARTS_AFTER);
 
+    /** Their new version takes calls only after the jobs of its update. */
+    private static final Set<RoleKind> CALLED_KINDS = Set.of(RoleKind.ACTOR, RoleKind.ENTITY, RoleKind.WORKFLOW);
+
     private final SettingsReader top;
     private final Map<String, RoleManifest> roles = new TreeMap<>();
     /** For each role, all that it waits for, also through others. A role comes after those. */
@@ -41,6 +44,7 @@ final class DependencyConf {
     static List<RoleManifest> withAwaitedJobs(SettingsReader top, List<RoleManifest> all) {
         DependencyConf graph = new DependencyConf(top, all);
         List<String> jobs = graph.awaited.keySet().stream().filter(graph::runsBeforeUpdate).toList();
+        jobs.forEach(graph::checkKinds);
         return all.stream().map(role -> role.withOptions(role.options().withBeforeUpdate(jobs.indexOf(role.name()) + 1)))
                 .toList();
     }
@@ -55,6 +59,15 @@ final class DependencyConf {
                 throw top.under("roles." + job.name()).wrong(VolumeConf.VOLUMES_OF, "stops role '" + owner + "' during an update,"
                         + " but job '" + waiting.name() + "' waits for that role; write \"\" for no volumes");
             });
+        }
+    }
+
+    private void checkKinds(String job) {
+        for (String name : awaited.get(job)) {
+            if (CALLED_KINDS.contains(roles.get(name).kind())) {
+                throw top.wrong("roles." + job, "this job runs before each update, and actors, entities and workflows"
+                        + " start after that; let neither it nor its dependencies wait for role '" + name + "'");
+            }
         }
     }
 

@@ -55,6 +55,14 @@ class ImageConfTest {
     }
 
     @Test
+    void noKeyNamesAnotherManifestThanThePackageDoes() throws InvalidPackageException {
+        for (String key : List.of("image=db", "\"image\"=db", "files./a=b", "image-lock.app.manifests.amd64=" + DIGEST)) {
+            assertThrows(InvalidPackageException.class, () -> role("web", "", key), key);
+        }
+        assertEquals("app", role("web", "", "command=[a], image = db").options().image().reference());
+    }
+
+    @Test
     void anImageTakesTheVariablesThatItExpects() throws InvalidPackageException {
         Map<String, String> settings = Map.of("PORT", "80", "HOST", "", "discovery.type", "a\nb", "_APP", "", "Log:Level", "");
         PackageManifest manifest = description("").manifest();
@@ -107,6 +115,7 @@ class ImageConfTest {
             roles.web.depends-on = db, roles.db.starts-after = web    | db -> web -> db
             roles.x { kind = job, command = [a], volumes-of = db }    | or to neither
             before-update = [job], roles.job.volumes-of = db, roles.job.depends-on = db | waits for that role
+            before-update = [job], roles.x { kind = actor, class = a.B }, roles.job.depends-on = x | wait for role 'x'
             """)
     void aMistakeIsNamed(String more, String message) {
         assertRefused(message, () -> role("web", more));
