@@ -53,7 +53,7 @@ final class StartOrder {
                     started.add(spec.copy());
                 } else if (node != null && assignments.get(node).contains(spec)) {
                     assignments.put(node, decide(spec, assignments.get(node), fleet.copiesOn(node, spec.key())
-                            .filter(status -> status.state() != InstanceState.STOPPING)
+                            .filter(status -> status.state() != InstanceState.STOPPING && status.state() != InstanceState.STOPPED)
                             .map(status -> specs.apply(status.copy())).toList()));
                 }
             }
@@ -88,6 +88,7 @@ final class StartOrder {
         List<InstanceSpec> instances = state.desiredInstances();
         Set<String> notReady = new HashSet<>(instances.stream().map(spec -> spec.key().role()).toList());
         Set<String> notStarted = new HashSet<>(notReady);
+        Set<String> awaitingSnapshot = new HashSet<>();
         for (InstanceSpec spec : instances) {
             CopyObservation seen = fleet.sighting(spec);
             seen.status().filter(status -> seen.reachable()).ifPresent(status -> {
@@ -97,8 +98,11 @@ final class StartOrder {
                 if (status.pid() != 0 || status.failures() > 0) {
                     notStarted.remove(spec.key().role());
                 }
+                if (status.pid() != 0 && state.update().isPresent() && fleet.homes().awaitsSnapshot(spec)) {
+                    awaitingSnapshot.add(spec.key().role());
+                }
             });
         }
-        return new Readiness(state.revision(), notReady, notStarted);
+        return new Readiness(state.revision(), notReady, notStarted, awaitingSnapshot);
     }
 }

@@ -93,7 +93,7 @@ final class VolumeDriver {
     }
 
     private boolean isAtHome(InstanceSpec spec) {
-        return fleet.homes().of(spec).stream().anyMatch(Entry::isHeld)
+        return fleet.homes().of(spec).stream().anyMatch(Entry::isHeld) && !fleet.homes().awaitsSnapshot(spec)
                 && fleet.sighting(spec).status().filter(status -> status.state() == InstanceState.READY).isPresent();
     }
 

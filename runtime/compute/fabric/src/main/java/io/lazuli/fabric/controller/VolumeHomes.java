@@ -21,12 +21,13 @@ import java.util.stream.Stream;
 final class VolumeHomes {
 
     /** What placement needs of a volume's record. */
-    record Entry(String id, InstanceKey instance, String name, VolumeHome home, long usedBytes, Optional<Long> snapshotAtMillis) {
+    record Entry(String id, InstanceKey instance, String name, VolumeHome home, long usedBytes, Optional<Long> snapshotAtMillis,
+            int version) {
 
         static List<Entry> of(List<Volume> volumes) {
             return volumes.stream().filter(volume -> !volume.isDeleted()).map(volume -> new Entry(
                     volume.id(), volume.instance(), volume.mount().name(), volume.home(), volume.usage().usedBytes(),
-                    volume.newest().map(Snapshot::atMillis))).toList();
+                    volume.newest().map(Snapshot::atMillis), volume.owner().version())).toList();
         }
 
         /** Only while it is held. */
@@ -79,6 +80,11 @@ final class VolumeHomes {
 
     Stream<Entry> all() {
         return byInstance.values().stream().flatMap(List::stream);
+    }
+
+    /** Whether a volume of the instance has yet to get the snapshot that precedes the instance's version. */
+    boolean awaitsSnapshot(InstanceSpec spec) {
+        return of(spec).stream().anyMatch(entry -> entry.isHeld() && entry.version() < spec.volumeVersion().number());
     }
 
     /** Those that the instance declares. */

@@ -48,9 +48,9 @@ final class Rollout {
         this.migratedRoles = update.migratedRoles(current);
         this.awaitedRoles = update.awaitedRoles(current);
         this.earlyRoles = update.earlyRoles(current);
-        this.oldCopies = current.copies(deployment).stream()
-                .filter(copy -> !isMigrated(copy) || update.stage() == UpdateStage.REVERTING).toList();
         this.newCopies = update.target().copies(deployment);
+        this.oldCopies = update.stage() == UpdateStage.REVERTING ? current.copies(deployment)
+                : current.copies(deployment).stream().filter(copy -> !isMigrated(copy)).map(this::renumbered).toList();
         oldCopies.stream().filter(this::rolls).forEach(copy -> rolling.put(copy.spec().key(), copy));
         boolean callersLackSecret = !current.hasSignIn();
         for (DesiredCopy copy : newCopies) {
@@ -61,6 +61,12 @@ final class Rollout {
                 newCopiesByStep.computeIfAbsent(step, first -> new ArrayList<>()).add(copy);
             }
         }
+    }
+
+    /** An unchanged image gets the new version number at once, so its volumes have their snapshot before new code uses it. */
+    private DesiredCopy renumbered(DesiredCopy old) {
+        boolean due = isEarly(old) || (rolls(old) && old.spec().options().hasImage() && old.spec().hasVolumes());
+        return !due ? old : newCopies.stream().filter(copy -> copy.spec().copy().equals(old.spec().copy())).findAny().orElse(old);
     }
 
     private boolean isMigrated(DesiredCopy copy) {
@@ -125,8 +131,6 @@ final class Rollout {
     private Stream<DesiredCopy> rollingCopies() {
         boolean reverting = update.stage() == UpdateStage.REVERTING;
         SortedMap<InstanceKey, DesiredCopy> primary = new TreeMap<>(rolling);
-        // An unchanged role keeps the version number that it got before the jobs. Each change costs its volumes a snapshot.
-        newCopies.stream().filter(copy -> isEarly(copy) && !reverting).forEach(copy -> primary.put(copy.spec().key(), copy));
         List<DesiredCopy> outgoing = new ArrayList<>();
         // Code that has ended a node does not wait for its step to be undone: it would end the next one.
         Predicate<DesiredCopy> mayRun = copy -> !reverting || copy.endedNodes().isEmpty();

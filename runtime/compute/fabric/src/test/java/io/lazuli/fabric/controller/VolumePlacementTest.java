@@ -14,6 +14,7 @@ import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.job.JobCoordinators;
 import io.lazuli.fabric.job.VolumeSite;
+import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeHome;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceState;
@@ -124,6 +125,22 @@ class VolumePlacementTest {
                 cloud.fleet.plan().stuck().get(WIKI));
         cloud.machines.get(3).images = ImageSamples.ABLE;
         assertMoves("COPYING_AHEAD node-3");
+    }
+
+    @Test
+    void anUnchangedDatabaseGetsItsSnapshotBeforeNewCodeUsesIt() {
+        String conf = "db { kind = worker, image = a, volumes.data.path = /data }, app { kind = worker, starts-after = db }\n";
+        volumes.add(Samples.key("wiki/db/0"), "data", "node-2");
+        cloud.deploy("wiki", ImageSamples.roles(conf + "app.image = a"));
+        cloud.settle();
+        cloud.update("wiki", Cause.DEPLOY, ImageSamples.roles(conf + "app.image = b"));
+        cloud.tick(6);
+        assertEquals("waiting for role 'db' to get a snapshot",
+                cloud.fleet.sighting(state().desiredInstances().getFirst()).whyUnplaced());
+        assertEquals(2, cloud.ready().size());
+        volumes.update("wiki", all -> List.of(all.getFirst().withOwner(new Volume.Owner("default", 0, 2, 2))));
+        cloud.settle();
+        assertEquals(2, state().current().number());
     }
 
     @Test

@@ -59,22 +59,22 @@ class JobPlannerTest {
                         init { kind = job, image = a }, db { kind = worker, image = a, depends-on = init }
                         migrate { kind = job, image = a, depends-on = db }, app { kind = worker, image = a, depends-on = migrate }
                         """)), Overrides.NONE));
-        Readiness firstRound = new Readiness(shop.revision(), Set.of(), Set.of());
+        Readiness firstRound = new Readiness(shop.revision(), Set.of(), Set.of(), Set.of());
         seeImages(shop, firstRound);
         report(State.SUCCEEDED);
         assertStates(State.SUCCEEDED);
         shop = changed(shop, new JobPlanner(state, view, nowMillis).plan().orElseThrow());
         seeImages(shop, firstRound);
-        seeImages(shop, new Readiness(shop.revision(), Set.of("db"), Set.of()));
+        seeImages(shop, new Readiness(shop.revision(), Set.of("db"), Set.of(), Set.of()));
         assertEquals("waiting for role 'db' to be Ready", view.shownResult(state.runs().getLast()).error());
-        seeImages(shop, new Readiness(shop.revision(), Set.of(), Set.of()));
+        seeImages(shop, new Readiness(shop.revision(), Set.of(), Set.of(), Set.of()));
         assertStates(State.SUCCEEDED, State.RUNNING);
     }
 
     @Test
     void theWordsOfARunReplaceTheCommandOfAnImage() {
         RoleSpec db = ImageSamples.roles("db { kind = worker, image = a, entrypoint = e, command = c, volumes.d.path = /d }")[0];
-        seeImages(Samples.deployed("shop", db), new Readiness(1, Set.of(), Set.of()));
+        seeImages(Samples.deployed("shop", db), new Readiness(1, Set.of(), Set.of(), Set.of()));
         assertRefused("twice on one volume", start("db", "first"));
         List<String> words = List.of("--check", "$(date)");
         ask(new JobRequest.StartRun("db", "second", words));
