@@ -373,7 +373,10 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             case LAST_REQUESTS -> publisher.tell(new WebPublisher.CutShort());
             case PACKAGES -> {
                 blocking.execute(programVolumes::cleanUp);
-                containers.sweep(catalog.keptPackages());
+                // Until a controller has assigned its work, the node cannot tell which layers it needs.
+                if (controllerEpoch > 0) {
+                    containers.sweep(catalog.keptPackages());
+                }
                 packageSweeper.sweep(
                         used -> programVolumes.withPackagesOfTakeovers(jobs.withPackagesOfRuns(used)), catalog.keptPackages());
             }

@@ -227,6 +227,26 @@ class ImageRunTest extends ImageFixture {
         assertTrue(result.toString().contains("in /new/place, 0 names of its role"), result.toString());
     }
 
+    @Test
+    void layersStayWhileTheNodeWaitsForItsFirstAssignment() throws IOException {
+        restartWith("package-sweep-interval = 10 ms");
+        Path layer = Files.createDirectories(directory.resolve("host/layers/earlier"));
+        Path packages = Files.createDirectories(directory.resolve("host/packages"));
+        for (int sweep = 0; sweep < 3; sweep++) {
+            awaitRemoval(Files.createFile(packages.resolve(digest() + ".jar")));
+        }
+        assertTrue(Files.exists(layer));
+        assign(1);
+        awaitRemoval(layer);
+    }
+
+    private void awaitRemoval(Path path) {
+        reports.awaitAssert(PATIENCE, () -> {
+            assertFalse(Files.exists(path));
+            return null;
+        });
+    }
+
     private void check(String script, long timeoutMillis) {
         health = new ImageHealth(false, List.of("sh", "-c", script), 100, timeoutMillis, 0, 2);
     }
