@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 public final class PackageDraft {
 
     private static final Pattern ARCHIVE = Pattern.compile("\\.{0,2}/.*", Pattern.DOTALL);
-    private static final Set<String> PRIVATE_NAMES = Set.of(".git", ".env");
+    private static final Pattern PRIVATE_NAME = Pattern.compile("\\.git|\\.env.*");
 
     private final Set<String> archives = new HashSet<>();
     private Tree tree = new Tree();
@@ -30,7 +30,7 @@ public final class PackageDraft {
         return ARCHIVE.matcher(reference).matches();
     }
 
-    /** The folder's {@code service.conf}. Nothing else of the folder is read. */
+    /** The folder's {@code service.conf}, unless {@code .lazuliignore} names it. */
     public static Optional<String> serviceConf(Path folder) throws IOException, PackingException {
         Optional<String> path = confPath(folder);
         if (path.isEmpty() || !(DiskFolder.itemAt(folder.resolve(path.get())) instanceof Item.File file)) {
@@ -39,8 +39,14 @@ public final class PackageDraft {
         return Optional.of(Tree.text(path.get(), file));
     }
 
-    private static Optional<String> confPath(Path folder) {
-        return RoleFinder.SERVICE_CONFS.stream().filter(path -> Files.isRegularFile(folder.resolve(path))).findFirst();
+    private static Optional<String> confPath(Path folder) throws IOException, PackingException {
+        for (String path : RoleFinder.SERVICE_CONFS) {
+            if (Files.isRegularFile(folder.resolve(path)) && Selection.of(DiskFolder.of(folder),
+                    names -> path.startsWith(String.join("/", names) + "/")).tree().at(path) != null) {
+                return Optional.of(path);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Takes the files that any folder gives, but for the archives among these images. */
@@ -84,9 +90,14 @@ public final class PackageDraft {
     }
 
     private static void copy(Item.Folder folder, String path, Tree to, Set<String> leftOut) throws IOException, PackingException {
-        for (Map.Entry<String, Item> entry : folder.listing().list().entrySet()) {
+        Map<String, Item> items = folder.listing().list();
+        if (Selection.isDataOfCloud(items)) {
+            leftOut.add("the data of a cloud");
+            return;
+        }
+        for (Map.Entry<String, Item> entry : items.entrySet()) {
             String inner = FileNameDecoder.join(path, entry.getKey());
-            if (entry.getValue() instanceof Item.Special || PRIVATE_NAMES.contains(entry.getKey())) {
+            if (entry.getValue() instanceof Item.Special || PRIVATE_NAME.matcher(entry.getKey()).matches()) {
                 leftOut.add(entry.getKey());
             } else {
                 to.add(inner, entry.getValue());

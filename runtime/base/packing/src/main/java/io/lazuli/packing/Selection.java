@@ -46,9 +46,14 @@ final class Selection {
         return name.equals("__MACOSX") || name.equals(".DS_Store") || name.startsWith("._");
     }
 
+    /** Whether a folder with these items has the keys and data of a cloud. */
+    static boolean isDataOfCloud(Map<String, Item> items) {
+        return items.containsKey("cloud.lock") && items.keySet().stream().anyMatch(name -> name.startsWith("node-"));
+    }
+
     private void add(Item.Folder folder, List<String> above, List<IgnoreRule> inherited) throws IOException, PackingException {
         SortedMap<String, Item> items = folder.listing().list();
-        if (items.containsKey("cloud.lock") && items.keySet().stream().anyMatch(name -> name.startsWith("node-"))) {
+        if (isDataOfCloud(items)) {
             leftOut.add("the data of the cloud in " + FileNameDecoder.join(String.join("/", above), "").replaceFirst("^$", "./"));
             return;
         }

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 /** The variables of one service. Values from outside the compose file, and those that look secret, stay out of the package. */
 final class ServiceVariables {
 
-    private static final Pattern NAME = Pattern.compile("(?!LAZULI_)[A-Za-z0-9][\\w.-]{0,127}");
-    private static final int MAX_VALUE_CHARS = 8 << 10;
+    private static final Pattern NAME = Pattern.compile("(?!LAZULI_)[!-~&&[^=]]{1,128}");
+    private static final int MAX_VALUE_CHARS = 128 << 10;
 
     private final Map<String, String> packed = new TreeMap<>();
     private final Map<String, String> settings = new TreeMap<>();
@@ -71,8 +71,8 @@ final class ServiceVariables {
 
     private static void check(YamlValue entry, String name, String value) {
         if (!NAME.matcher(name).matches()) {
-            throw entry.line().refusal("'" + name + "' cannot name a setting; use letters, digits and . _ -, "
-                    + "and begin with a letter or digit, but not with LAZULI_");
+            throw entry.line().refusal("'" + name + "' cannot name a setting; use 1 to 128 ASCII characters "
+                    + "other than space and '=', and do not begin with LAZULI_");
         }
         if (value.length() > MAX_VALUE_CHARS || value.indexOf(0) >= 0) {
             throw entry.line().refusal(name + " has NUL or more than " + MAX_VALUE_CHARS + " characters; mount it as a file");

@@ -113,6 +113,14 @@ class ComposeFileTest {
     }
 
     @Test
+    void variablesHaveTheNamesThatImagesExpect() throws Exception {
+        ComposeFile file = read("services: {a: {image: x, environment: [_APP_ENV=test, 'Logging:Level=$OF_SHELL']}}");
+        assertEquals("test", roles(file).getString("a.settings._APP_ENV"));
+        assertEquals(Map.of("Logging:Level", "shell"), file.settings().get("a"));
+        assertRefused("services: {a: {image: x, environment: [A =1]}}", "1: 'A ' cannot name a setting");
+    }
+
+    @Test
     void allThatCannotBeHonouredIsRefusedAtOnceByItsLine(@TempDir Path elsewhere) throws Exception {
         write("empty/.gitkeep", "");
         Files.createSymbolicLink(folder.resolve("out"), elsewhere);
@@ -167,7 +175,8 @@ class ComposeFileTest {
 
     @Test
     void onlyMountedFilesArePacked() throws Exception {
-        for (String name : List.of("www/index.html", "www/.env", "www/shop.tar", "key.txt", "other.txt")) {
+        for (String name : List.of("www/index.html", "www/.env", "www/.env.production", "www/cloud/cloud.lock",
+                "www/cloud/node-1/key", "www/shop.tar", "key.txt", "other.txt")) {
             write(name, "");
         }
         write(".lazuliignore", "*");
