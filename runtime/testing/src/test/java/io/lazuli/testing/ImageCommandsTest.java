@@ -4,10 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.BasicAuthenticator;
+import com.sun.net.httpserver.HttpServer;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import io.lazuli.testsupport.TestImage;
 import io.lazuli.testsupport.TestTar;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -49,6 +54,7 @@ class ImageCommandsTest {
         Path file = image("shop", "1").writeArchive(folder.resolve("shop.tar"), "shop:1");
         assertSays("deploy " + file, "exposes the port 80");
         assertSays("deploy " + file + " --port 81 --count web=0 --user 7 -- serve -v", "sent 2 of 2", "VOLUME /my_data");
+        assertSays("deploy " + file + " --kind job", "would replace the deployment 'shop'");
         assertSays("deploy " + file, "sent 0 of 2", "Nothing changes");
 
         image("shop", "2").writeArchive(file, "shop:2");
@@ -71,13 +77,61 @@ class ImageCommandsTest {
                 "{name: wiki, services: {my_app: {image: ./wiki.tar, scale: 0, env_file: .env}}}");
         assertSays("deploy " + file + " --web my_app:80 --set my-app.OWN=1", "//wiki.localhost");
         assertSays("deploy " + file, "Nothing changes");
-        Files.writeString(variables, "SECOND=got-${FIRST}");
+        Files.writeString(variables, "_APP_ENV=got-${FIRST}");
         Path production = Files.writeString(folder.resolve("production.env"), "FIRST=2");
         cloud.command("deploy", file.toString(), "--env-file", production.toString());
-        assertFalse(assertSays("config wiki", "got-2", "OWN").contains("FIRST"));
+        assertFalse(assertSays("config wiki", "_APP_ENV", "got-2", "OWN").contains("FIRST"));
 
         Path other = Files.createDirectory(folder.resolve("wiki")).resolve("compose.yaml");
         assertSays("deploy " + Files.writeString(other, "services: {other: {image: ../wiki.tar}}"), "would replace");
+    }
+
+    @Test
+    @Needs(Prerequisite.BUBBLEWRAP)
+    void aSetupCreatesTheProjectOfAnArchive() throws IOException {
+        image("tool", "1").writeArchive(folder.resolve("tool.tar"));
+        Path confs = Files.createDirectories(folder.resolve("META-INF/lazuli"));
+        Files.writeString(confs.resolve("service.conf"), "name = tool, roles.work { kind = job, image = \"./tool.tar\" }");
+        Files.writeString(confs.resolve("setup.conf"), "grants = [data-granter]");
+        assertSays("deploy " + folder + " --setup --project tools", "Created the project tools", "Deployed tool");
+    }
+
+    @Test
+    void anImageIsPulledWithANamedSecretAndStaged() throws IOException {
+        Path layout = image("blog", "1").writeLayout(folder.resolve("blog"), "1");
+        assertSays("deploy " + layout + " --image 1 --port 80 --count web=0 --no-volume /my_data", "Deployed blog");
+        HttpServer registry = startRegistry(image("blog", "2"), "ada:sesame");
+        String address = "127.0.0.1:" + registry.getAddress().getPort();
+        try {
+            cloud.command("registry", "add", address, "--http");
+            cloud.command("secret", "set", "key", "--file", Files.writeString(folder.resolve("key"), "ada:sesame").toString());
+            assertSays("deploy --name blog --staged --registry-secret key --image " + address + "/blog:2",
+                    "pulled 1 of 2", "staging-blog");
+        } finally {
+            registry.stop(0);
+        }
+        assertSays("config blog", "./blog#1");
+        cloud.command("swap", "blog");
+        assertSays("config blog", "/blog:2");
+    }
+
+    private static HttpServer startRegistry(TestImage image, String login) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/v2/", exchange -> {
+            try (exchange) {
+                String digest = exchange.getRequestURI().getPath().replaceFirst(".*/", "");
+                byte[] body = image.blobs().getOrDefault(digest, image.manifest());
+                exchange.sendResponseHeaders(200, body.length);
+                exchange.getResponseBody().write(body);
+            }
+        }).setAuthenticator(new BasicAuthenticator("images") {
+            @Override
+            public boolean checkCredentials(String user, String password) {
+                return login.equals(user + ":" + password);
+            }
+        });
+        server.start();
+        return server;
     }
 
     @Test

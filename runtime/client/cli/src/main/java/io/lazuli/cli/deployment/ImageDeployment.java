@@ -6,6 +6,7 @@ import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.image.ImageApi;
+import io.lazuli.api.image.PullApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Patience;
@@ -53,12 +54,16 @@ final class ImageDeployment implements AutoCloseable {
     }
 
     private void open(String secret) {
+        if (secret.contains(":")) {
+            throw new CliException("--registry-secret takes a name; store USER:PASSWORD with 'lazuli secret set NAME'");
+        }
         List<String> pulled = new ArrayList<>();
         application.references().forEach(reference -> application.archive(reference)
                 .ifPresentOrElse(archive -> origins.put(reference, archive), () -> pulled.add(reference)));
         // One password must not reach several registries. With the suffix, a node takes only a secret that names its hosts.
         boolean several = pulled.stream().map(reference -> RegistryImage.parse(reference).registry()).distinct().count() > 1;
-        String scoped = several && !secret.isEmpty() && !secret.contains("@") ? secret + "@*" : secret;
+        String scoped = several && !secret.isEmpty() && !secret.contains("@")
+                ? secret + PullApi.FOR_SEVERAL_REGISTRIES : secret;
         pulled.forEach(reference -> origins.put(reference, new RegistryImage(reference, scoped, console)));
     }
 

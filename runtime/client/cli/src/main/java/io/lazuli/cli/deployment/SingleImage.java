@@ -65,6 +65,11 @@ record SingleImage(String label, String reference, Optional<ArchiveImage> opened
     }
 
     @Override
+    public boolean succeeds(String role) {
+        return (flags.kind == null && flags.port == null) || role.equals(kind(Optional.empty()));
+    }
+
+    @Override
     public List<String> references() {
         return List.of(reference);
     }

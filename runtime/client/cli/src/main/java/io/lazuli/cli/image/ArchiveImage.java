@@ -37,6 +37,7 @@ public final class ArchiveImage implements ImageOrigin {
     private final Path file;
     private final ImageArchive archive;
     private final ImageArchive.Entry entry;
+    private final Optional<String> reference;
     private final Console console;
     private ResolvedImage image;
 
@@ -44,16 +45,18 @@ public final class ArchiveImage implements ImageOrigin {
         this.file = file;
         this.archive = archive;
         this.console = console;
+        List<String> tags = archive.images().stream().flatMap(each -> each.tags().stream()).toList();
+        List<String> meant = tag.map(given -> meantBy(given, tags)).orElse(tags);
         List<ImageArchive.Entry> chosen = archive.images().stream()
-                .filter(each -> tag.isEmpty() || each.tags().stream().anyMatch(own -> matches(own, tag.get()))).toList();
+                .filter(each -> tag.isEmpty() || each.tags().stream().anyMatch(meant::contains)).toList();
         if (chosen.size() != 1) {
-            List<String> tags = archive.images().stream().flatMap(each -> each.tags().stream()).toList();
             close();
             throw new CliException(file + " has " + chosen.size() + " images" + tag.map(given -> " named " + given).orElse("")
                     + "; save one alone" + (tags.isEmpty() ? "" : ", or deploy the archive with --image and one of "
                     + String.join(", ", tags)));
         }
         this.entry = chosen.getFirst();
+        this.reference = meant.stream().filter(name -> name.contains(":")).findFirst();
     }
 
     /** It is empty if the path is no archive of images. The tag chooses among several. */
@@ -66,14 +69,15 @@ public final class ArchiveImage implements ImageOrigin {
         }
     }
 
-    /** Tools differ in how much of a name they write, so {@code shop} matches {@code localhost/shop:latest}. */
-    private static boolean matches(String own, String given) {
-        return Stream.of("/" + given, "/" + given + ":latest", ":" + given).anyMatch(("/" + own)::endsWith);
+    /** Tools differ in how much of a name they write, so {@code shop} may mean {@code localhost/shop:latest}. */
+    private static List<String> meantBy(String given, List<String> tags) {
+        return tags.contains(given) ? List.of(given) : tags.stream().filter(
+                own -> Stream.of("/" + given, "/" + given + ":latest", ":" + given).anyMatch(("/" + own)::endsWith)).toList();
     }
 
     /** The full name that the archive gives the image. A layout often has only a tag. */
     public Optional<String> reference() {
-        return entry.tags().stream().filter(tag -> tag.contains(":")).findFirst();
+        return reference;
     }
 
     @Override

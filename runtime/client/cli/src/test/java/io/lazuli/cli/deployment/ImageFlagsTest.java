@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.cli.StubAdmin;
 import io.lazuli.cli.Terminal;
+import io.lazuli.testsupport.TestTar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,31 @@ class ImageFlagsTest {
         assertRefused("--image x --port 8080:80", "listens inside");
         assertRefused("one two", "unknown command or argument 'two'");
         assertRefused("--name x", "Missing required parameter");
+    }
+
+    @Test
+    void anIgnoredServiceConfIsNotRead() throws IOException {
+        Files.writeString(folder.resolve("service.conf"), "[image] of another tool");
+        Files.writeString(folder.resolve(".lazuliignore"), "service.conf");
+        Files.writeString(folder.resolve("Procfile"), "web: ./serve");
+        Terminal.Output output = deploy(folder + " --dry-run");
+        assertTrue(output.out().contains("./serve"), output::toString);
+    }
+
+    @Test
+    void eachImageOfAnArchiveCanBeChosenByItsName() throws IOException {
+        String line = Files.write(folder.resolve("all.tar"), new TestTar().file("manifest.json", """
+                [{"Config":"a","Layers":[],"RepoTags":["old:1","shop:1"]},
+                 {"Config":"b","Layers":[],"RepoTags":["team/shop:1","team/wiki:latest"]}]""").bytes()) + " --dry-run --port 80";
+        assertRefused(line, "has 2 images");
+        assertRefused(line + " --image none", "one of old:1, shop:1, team/shop:1");
+        Map.of("shop:1", "shop:1", "wiki", "team/wiki:latest").forEach((given, meant) -> assertEquals(meant,
+                ConfigFactory.parseString(deploy(line + " --image " + given).out()).getString("roles.web.image")));
+    }
+
+    @Test
+    void aLoginIsNotSentAsTheNameOfASecret() {
+        assertRefused("--image x --port 80 --dry-run --registry-secret me:hunter2", "takes a name");
     }
 
     @Test
