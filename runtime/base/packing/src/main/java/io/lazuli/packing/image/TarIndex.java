@@ -21,7 +21,6 @@ import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.utils.BoundedArchiveInputStream;
-import org.apache.commons.io.input.BoundedInputStream;
 
 /**
  * Where the files of an image's tar file are. A plain one is read in place, and the contents of a compressed one go into one
@@ -123,8 +122,22 @@ final class TarIndex implements ArchiveFiles {
         }
     }
 
-    private static InputStream limited(InputStream in, long maxBytes) throws IOException {
-        return BoundedInputStream.builder().setInputStream(in).setMaxCount(maxBytes).get();
+    private static InputStream limited(InputStream in, long maxBytes) {
+        return new InputStream() {
+            private long leftBytes = maxBytes;
+
+            @Override
+            public int read() throws IOException {
+                return leftBytes-- > 0 ? in.read() : -1;
+            }
+
+            @Override
+            public int read(byte[] target, int offset, int length) throws IOException {
+                int count = leftBytes > 0 ? in.read(target, offset, (int) Math.min(length, leftBytes)) : -1;
+                leftBytes -= Math.max(0, count);
+                return count;
+            }
+        };
     }
 
     /** An archive of a layout's directory has that directory's name before all paths. */

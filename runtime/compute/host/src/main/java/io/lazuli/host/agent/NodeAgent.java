@@ -36,6 +36,7 @@ import io.lazuli.host.identity.LinkedTokens;
 import io.lazuli.host.identity.TokenEndpoint;
 import io.lazuli.host.image.ImageLayers;
 import io.lazuli.host.image.ImageSource;
+import io.lazuli.host.image.LayerDisk;
 import io.lazuli.host.instance.Grants;
 import io.lazuli.host.instance.RoleHostNames;
 import io.lazuli.host.instance.RoleInstance;
@@ -191,7 +192,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 settings.sandbox(), settings.environment(), dataDirectory, blocking, () -> self.tell(new SandboxChanged()));
         this.networks = networks;
         networks.onChange(() -> self.tell(new SandboxChanged()));
-        this.containers = new Containers(images.map(stored -> new ImageLayers(dataDirectory, stored, disk)), blocking,
+        LayerDisk layerDisk = new LayerDisk(disk.disk(), disk.reserveBytes());
+        this.containers = new Containers(images.map(stored -> new ImageLayers(dataDirectory, stored, layerDisk)), blocking,
                 () -> self.tell(new SandboxChanged()));
         this.sandboxMonitor = new SandboxMonitor(context, timers, node, sandboxes, containers, disk.warnings());
         this.programVolumes = new ProgramVolumes(volumes, dataDirectory);

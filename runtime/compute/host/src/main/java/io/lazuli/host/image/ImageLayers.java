@@ -1,7 +1,6 @@
 package io.lazuli.host.image;
 
 import io.lazuli.host.WorkDirectories;
-import io.lazuli.host.disk.DiskNeeds;
 import io.lazuli.host.ids.IdSpace;
 import io.lazuli.kernel.Clock;
 import io.lazuli.packing.image.Blob;
@@ -43,7 +42,7 @@ public final class ImageLayers {
 
     private final LayerFiles files;
     private final ImageSource source;
-    private final DiskNeeds disk;
+    private final LayerDisk disk;
     private final Supplier<IdSpace> ids;
     private final Map<Path, Future<?>> unpacking = new ConcurrentHashMap<>();
     private final Set<Path> usedSinceSweep = ConcurrentHashMap.newKeySet();
@@ -52,11 +51,11 @@ public final class ImageLayers {
             new LinkedBlockingQueue<>(MAX_WAITING_LAYERS), Thread.ofPlatform().daemon().name("image-layers").factory());
 
     /** It does not block. @param data the node's data directory */
-    public ImageLayers(Path data, ImageSource source, DiskNeeds disk) {
+    public ImageLayers(Path data, ImageSource source, LayerDisk disk) {
         this(data, source, disk, IdSpace::get);
     }
 
-    ImageLayers(Path data, ImageSource source, DiskNeeds disk, Supplier<IdSpace> ids) {
+    ImageLayers(Path data, ImageSource source, LayerDisk disk, Supplier<IdSpace> ids) {
         this.files = new LayerFiles(data.toAbsolutePath().resolve("host/layers"));
         this.source = source;
         this.disk = disk;
@@ -159,7 +158,7 @@ public final class ImageLayers {
         try {
             Set<Path> spared = new HashSet<>(usedSinceSweep);
             usedSinceSweep.removeAll(spared);
-            for (String digest : kept.isEmpty() || LayerBudget.spareBytes(disk) < 0 ? Set.<String>of() : kept) {
+            for (String digest : kept.isEmpty() || disk.spareBytes() < 0 ? Set.<String>of() : kept) {
                 Optional<PlatformImage> image = files.readManifest(digest);
                 spared.add(files.manifestPath(digest));
                 spared.addAll(image.isPresent() ? layerPaths(image.get()) : List.of());

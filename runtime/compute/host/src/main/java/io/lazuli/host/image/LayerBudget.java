@@ -1,6 +1,5 @@
 package io.lazuli.host.image;
 
-import io.lazuli.host.disk.DiskNeeds;
 import io.lazuli.kernel.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,24 +12,17 @@ final class LayerBudget {
     /** Of its blob and its files together. */
     private static final long MAX_BYTES = 48L << 30;
     private static final long CHECK_INTERVAL_BYTES = 4 << 20;
-    /** Layers leave so many times the disk's reserve free, so that none makes the disk count as full. */
-    private static final int RESERVES_TO_KEEP = 2;
 
-    private final DiskNeeds disk;
+    private final LayerDisk disk;
     private final Clock clock;
     private final long beginNanos;
     private long spentBytes;
     private long checkedBytes;
 
-    LayerBudget(DiskNeeds disk, Clock clock) {
+    LayerBudget(LayerDisk disk, Clock clock) {
         this.disk = disk;
         this.clock = clock;
         this.beginNanos = clock.nanos();
-    }
-
-    /** It is negative on a disk that is nearly full. */
-    static long spareBytes(DiskNeeds disk) throws IOException {
-        return disk.disk().freeBytes() - RESERVES_TO_KEEP * disk.reserveBytes();
     }
 
     /** Fails unless so many more fit. */
@@ -42,7 +34,7 @@ final class LayerBudget {
             throw new IOException("it takes more than " + TIMEOUT.toMinutes() + " minutes");
         }
         if (spentBytes + bytes > checkedBytes) {
-            if (spareBytes(disk) < Math.max(bytes, CHECK_INTERVAL_BYTES)) {
+            if (disk.spareBytes() < Math.max(bytes, CHECK_INTERVAL_BYTES)) {
                 throw new IOException("the node's disk has too little free space; free some, or use a smaller image");
             }
             checkedBytes = spentBytes + CHECK_INTERVAL_BYTES;

@@ -1,9 +1,7 @@
 package io.lazuli.host.image;
 
 import io.lazuli.host.WorkDirectories;
-import io.lazuli.host.disk.DiskNeeds;
 import io.lazuli.host.ids.IdSpace;
-import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.ids.SystemTool;
 import io.lazuli.packing.image.Blob;
 import io.lazuli.packing.image.Digests;
@@ -54,8 +52,7 @@ abstract class LayerFixture implements ImageSource {
     }
 
     ImageLayers startNode() {
-        return new ImageLayers(data, this,
-                new DiskNeeds(() -> freeBytes, RESERVE_BYTES, new NodeWarnings(), DiskNeeds.unlimited().bar()), () -> ids);
+        return new ImageLayers(data, this, new LayerDisk(() -> freeBytes, RESERVE_BYTES), () -> ids);
     }
 
     String image(byte[]... layers) {
