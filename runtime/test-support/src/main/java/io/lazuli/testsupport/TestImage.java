@@ -9,6 +9,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +24,13 @@ public final class TestImage {
     public static final String ARCHITECTURE = System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64";
     public static final String MANIFEST_TYPE = "application/vnd.oci.image.manifest.v1+json";
 
+    private static final String LAYER_TYPE = "application/vnd.oci.image.layer.v1.tar+gzip";
+
     private final List<byte[]> tars = new ArrayList<>();
     private final List<byte[]> layers = new ArrayList<>();
     private final Map<String, String> config = new TreeMap<>();
+    /** Of the tars and layers, which may be large. */
+    private final IdentityHashMap<byte[], String> digests = new IdentityHashMap<>();
     private String architecture = ARCHITECTURE;
 
     /** An image with this machine's static BusyBox, and links to it in {@code /bin} under these names. */
@@ -40,6 +45,7 @@ public final class TestImage {
     public TestImage layer(TestTar tar) {
         tars.add(tar.bytes());
         layers.add(tar.gzip());
+        Stream.of(tars.getLast(), layers.getLast()).forEach(bytes -> digests.put(bytes, digestOf(bytes)));
         return this;
     }
 
@@ -79,14 +85,14 @@ public final class TestImage {
         return """
                 {"architecture":"%s","os":"linux","config":{%s},"rootfs":{"type":"layers","diff_ids":%s}}""".formatted(
                 architecture, join(config.entrySet().stream().map(field -> quote(field.getKey()) + ":" + field.getValue())),
-                texts(tars.stream().map(TestImage::digestOf))).getBytes(UTF_8);
+                texts(tars.stream().map(digests::get))).getBytes(UTF_8);
     }
 
     public byte[] manifest() {
         return """
                 {"schemaVersion":2,"mediaType":"%s","config":%s,"layers":[%s]}""".formatted(
                 MANIFEST_TYPE, descriptor("application/vnd.oci.image.config.v1+json", config(), ""),
-                join(layers.stream().map(layer -> descriptor("application/vnd.oci.image.layer.v1.tar+gzip", layer, ""))))
+                join(layers.stream().map(layer -> descriptor(LAYER_TYPE, digests.get(layer), layer.length, ""))))
                 .getBytes(UTF_8);
     }
 
@@ -98,7 +104,8 @@ public final class TestImage {
     /** The layers, the configuration and last the manifest, by their digests. */
     public Map<String, byte[]> blobs() {
         Map<String, byte[]> blobs = new LinkedHashMap<>();
-        Stream.concat(layers.stream(), Stream.of(config(), manifest())).forEach(blob -> blobs.put(digestOf(blob), blob));
+        layers.forEach(layer -> blobs.put(digests.get(layer), layer));
+        Stream.of(config(), manifest()).forEach(blob -> blobs.put(digestOf(blob), blob));
         return blobs;
     }
 
@@ -133,7 +140,11 @@ public final class TestImage {
 
     /** @param more further fields, each after a comma */
     public static String descriptor(String mediaType, byte[] bytes, String more) {
-        return "{\"mediaType\":\"%s\",\"digest\":\"%s\",\"size\":%s%s}".formatted(mediaType, digestOf(bytes), bytes.length, more);
+        return descriptor(mediaType, digestOf(bytes), bytes.length, more);
+    }
+
+    private static String descriptor(String mediaType, String digest, int sizeBytes, String more) {
+        return "{\"mediaType\":\"%s\",\"digest\":\"%s\",\"size\":%s%s}".formatted(mediaType, digest, sizeBytes, more);
     }
 
     public static byte[] index(String... descriptors) {
