@@ -6,14 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.api.Caller;
+import io.lazuli.api.backup.Content;
 import io.lazuli.api.image.ImageApi;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.backup.ImageContents;
 import io.lazuli.host.image.ImageSource;
+import io.lazuli.image.store.ImageStore;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.packing.image.Blob;
+import io.lazuli.packing.image.Digests;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
@@ -26,6 +31,7 @@ import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.TestImage;
 import io.lazuli.testsupport.TestTar;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -153,8 +159,12 @@ class ImageStoreTest {
     void blobsStayWhileAVersionOrAnUploadNeedsThem() throws IOException {
         TestImage staged = onBase("staged");
         TestImage waiting = onBase("waiting");
-        red.send(staged);
-        red.deploy(staged, true, null);
+        // As after a pull by the cloud's owner, the receipts are in a project that the deploy does not name.
+        for (byte[] bytes : staged.blobs().values()) {
+            node.require(ImageStore.class)
+                    .put(new ImageStore.Sender(Caller.ADMIN, "red"), Digests.blobOf(bytes), new ByteArrayInputStream(bytes));
+        }
+        new ImageSender(cloud.admin(), "shop", scratch).deploy(staged, true, null);
         red.send(waiting);
 
         cloud.command("rm", "blog", "--purge", "--yes");
@@ -200,6 +210,8 @@ class ImageStoreTest {
         cloud.start(NODE);
 
         Await.until("the layer counts as absent", () -> red.missing(SECOND).equals(List.of(BASE_DIGEST)));
+        assertRefused("deploy its image again", () -> node.require(ImageContents.class)
+                .read(new Content(ImageContents.ID_PREFIX + Digests.hex(BASE_DIGEST), BASE_BYTES), BASE_BYTES / 2));
         assertThrows(IOException.class, () -> assertReadable(SECOND));
         assertTrue(red.client().call(ImageApi.LIST).images().getFirst().damaged());
 

@@ -48,7 +48,7 @@ record CloudImageStore(ImageBlobs blobs, UploadReceipts receipts, ImageReference
             List<Blob> missing = new ArrayList<>();
             for (Blob blob : new LinkedHashSet<>(wanted)) {
                 if (rights.include(blob.digest()) && blobs.keepIfSound(blob)) {
-                    receipts.write(UploadReceipts.Holder.of(sender), blob, true);
+                    receipts.write(UploadReceipts.Holder.of(sender), blob);
                 } else {
                     missing.add(blob);
                 }
@@ -72,7 +72,7 @@ record CloudImageStore(ImageBlobs blobs, UploadReceipts receipts, ImageReference
 
     private Blob write(Sender sender, Blob blob, InputStream bytes) throws IOException {
         blobs.write(blob, bytes);
-        receipts.write(UploadReceipts.Holder.of(sender), blob, true);
+        receipts.write(UploadReceipts.Holder.of(sender), blob);
         return blob;
     }
 

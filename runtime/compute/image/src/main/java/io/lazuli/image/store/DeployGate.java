@@ -57,9 +57,12 @@ record DeployGate(ImageBlobs blobs, UploadReceipts receipts, ImageReferences ref
         return unlessEmpty(images, () -> {
             Set<Blob> deployed = images.stream().flatMap(image -> image.manifests().values().stream())
                     .flatMap(manifest -> references.ofManifest(manifest).stream()).collect(Collectors.toSet());
-            UploadReceipts.Holder holder = UploadReceipts.Holder.of(ImageStore.Sender.of(requester));
-            receipts.of(holder).stream().filter(receipt -> receipt.pending() && deployed.contains(receipt.blob()))
-                    .forEach(receipt -> receipts.write(holder, receipt.blob(), false));
+            // An operator of the cloud need not name the project for which its pull has counted.
+            List<UploadReceipts.Receipt> own = requester.admittedIn().isEmpty()
+                    ? receipts.ofPrincipal(requester.caller().principal())
+                    : receipts.of(UploadReceipts.Holder.of(ImageStore.Sender.of(requester)));
+            own.stream().filter(receipt -> receipt.pending() && deployed.contains(receipt.blob()))
+                    .forEach(receipts::noteDeployed);
         }).exceptionally(failure -> {
             LOG.info("deployed layers count as undeployed until their upload expires: {}", FabricAsking.rootMessage(failure));
             return null;

@@ -17,6 +17,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.packing.image.Blob;
 import io.lazuli.packing.image.Digests;
 import io.lazuli.packing.image.ImageException;
+import io.lazuli.storage.model.StorageException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -96,9 +97,16 @@ record ImageBackup(ImageBlobs blobs, UploadReceipts receipts, ImageReferences re
             return Arrays.copyOfRange(header(digest), (int) offset, HEADER_BYTES);
         }
         long inBlob = offset - HEADER_BYTES;
-        // A read ends with its chunk, so that the next one does not fetch that again.
-        return blobs.read(digest, inBlob, TransferLimits.MAX_READ_BYTES - inBlob % TransferLimits.MAX_READ_BYTES)
-                .orElseThrow(() -> new BackupException(Reason.GONE, "the blob " + digest + " has been collected meanwhile"));
+        try {
+            // A read ends with its chunk, so that the next one does not fetch that again.
+            return blobs.read(digest, inBlob, TransferLimits.MAX_READ_BYTES - inBlob % TransferLimits.MAX_READ_BYTES)
+                    .orElseThrow(() -> new BackupException(Reason.GONE, "the blob " + digest + " has been collected meanwhile"));
+        } catch (StorageException e) {
+            if (blobs.hasLostBytes(new Blob(digest, content.lengthBytes() - HEADER_BYTES))) {
+                throw new BackupException(Reason.FAILED, "the layer " + digest + " is damaged; deploy its image again", e);
+            }
+            throw e;
+        }
     }
 
     @Override
@@ -110,7 +118,7 @@ record ImageBackup(ImageBlobs blobs, UploadReceipts receipts, ImageReferences re
             String header = new String(bytes.readNBytes(HEADER_BYTES), StandardCharsets.US_ASCII);
             Blob blob = new Blob(checked(header.substring(ImageMark.TEXT.length()).strip()), lengthBytes - HEADER_BYTES);
             blobs.write(blob, bytes);
-            receipts.write(holder(handle), blob, true);
+            receipts.write(holder(handle), blob);
             return content(blob);
         } catch (Digests.MismatchException e) {
             throw new BackupException(Reason.FAILED, "in the backup, " + e.getMessage(), e);

@@ -31,16 +31,24 @@ record UploadReceipts(SystemBlobs<RuntimeException> blobs) {
         }
 
         private String prefix() {
-            return PREFIX + scope + "/" + Digests.hex(Digests.of(principal.getBytes(StandardCharsets.UTF_8))) + "/";
+            return PREFIX + scope + partOf(principal);
         }
     }
 
     /** @param pending until the blob is deployed. Such a receipt keeps it, and counts towards the project's limit */
     record Receipt(String name, String etag, Blob blob, boolean pending, long atMillis) {}
 
-    void write(Holder holder, Blob blob, boolean pending) {
+    void write(Holder holder, Blob blob) {
+        write(holder.prefix() + blob.digest(), blob, true);
+    }
+
+    void noteDeployed(Receipt listed) {
+        write(listed.name(), listed.blob(), false);
+    }
+
+    private void write(String name, Blob blob, boolean pending) {
         Map<String, String> metadata = Map.of(SIZE_BYTES, Long.toString(blob.sizeBytes()), PENDING, Boolean.toString(pending));
-        BlobCalls.run(() -> blobs.put(ImageBlobs.CONTAINER, holder.prefix() + blob.digest(), new NewContent.Inline(new byte[0]),
+        BlobCalls.run(() -> blobs.put(ImageBlobs.CONTAINER, name, new NewContent.Inline(new byte[0]),
                 metadata, BlobConditions.NONE));
     }
 
@@ -50,6 +58,12 @@ record UploadReceipts(SystemBlobs<RuntimeException> blobs) {
 
     List<Receipt> ofProject(String project) {
         return list(PREFIX + project + "/");
+    }
+
+    /** In all projects. */
+    List<Receipt> ofPrincipal(String principal) {
+        String part = partOf(principal);
+        return all().stream().filter(receipt -> receipt.name().contains(part)).toList();
     }
 
     List<Receipt> all() {
@@ -64,6 +78,10 @@ record UploadReceipts(SystemBlobs<RuntimeException> blobs) {
     private List<Receipt> list(String prefix) {
         return BlobCalls.get(
                 () -> blobs.list(ImageBlobs.CONTAINER, prefix, null, null, UploadReceipts::receipt, CONTAINER_NOT_FOUND));
+    }
+
+    private static String partOf(String principal) {
+        return "/" + Digests.hex(Digests.of(principal.getBytes(StandardCharsets.UTF_8))) + "/";
     }
 
     private static Receipt receipt(BlobState state) {
