@@ -52,7 +52,7 @@ public final class ImageResolver {
     public static ResolvedImage resolve(byte[] top, Source source, Set<String> architectures)
             throws IOException, ImageException {
         ImageResolver resolver = new ImageResolver(source, architectures);
-        resolver.visit(top);
+        resolver.visit(top, "");
         if (resolver.found.isEmpty()) {
             throw resolver.refusal.orElseGet(resolver::noPlatform);
         }
@@ -67,16 +67,16 @@ public final class ImageResolver {
                 && !annotations.has("io.containerd.manifest.subject") && !platform(descriptor, "os").equals("unknown");
     }
 
-    private void visit(byte[] document) throws IOException, ImageException {
+    private void visit(byte[] document, String listedArchitecture) throws IOException, ImageException {
         JsonNode json = ImageJson.parse(document, "the image's manifest");
         if (!json.has("manifests")) {
-            add(document, json);
+            add(document, json, listedArchitecture);
             return;
         }
         for (Child child : children(json)) {
             if (child.architecture().isEmpty() || isNeeded(child.architecture())) {
                 count(child.blob(), 1);
-                visit(verified(source.manifest(child.blob()), child.blob()));
+                visit(verified(source.manifest(child.blob()), child.blob()), child.architecture());
             }
         }
     }
@@ -103,7 +103,7 @@ public final class ImageResolver {
         return children;
     }
 
-    private void add(byte[] document, JsonNode json) throws IOException, ImageException {
+    private void add(byte[] document, JsonNode json, String listedArchitecture) throws IOException, ImageException {
         ImageManifest manifest;
         try {
             manifest = ImageManifest.of(json);
@@ -121,10 +121,11 @@ public final class ImageResolver {
         count(manifest.config(), 0);
         byte[] config = source.config(manifest.config());
         PlatformImage image = manifest.image(config);
-        offered.add("linux/" + image.architecture());
-        if (isNeeded(image.architecture())) {
-            found.put(image.architecture(),
-                    new ResolvedImage.Platform(Digests.blobOf(document), document, manifest.config(), config, image));
+        String architecture = listedArchitecture.isEmpty() ? image.architecture() : listedArchitecture;
+        offered.add("linux/" + architecture);
+        if (isNeeded(architecture)) {
+            found.put(architecture, new ResolvedImage.Platform(Digests.blobOf(document), document, manifest.config(), config,
+                    image).listedAs(architecture));
         }
     }
 

@@ -19,6 +19,12 @@ public record ResolvedImage(String digest, List<Platform> platforms) {
         public List<Blob> blobs() {
             return new ImageManifest(config, image.layers()).blobs();
         }
+
+        /** An index goes before the configuration, in which many cross-built images name the processor of their builder. */
+        public Platform listedAs(String architecture) {
+            return new Platform(manifest, manifestBytes, config, configBytes,
+                    new PlatformImage(architecture, image.config(), image.layers()));
+        }
     }
 
     /** The digests of the manifests, by architecture. */

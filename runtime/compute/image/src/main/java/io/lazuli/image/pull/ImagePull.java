@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -45,28 +46,33 @@ final class ImagePull {
         this.indexes = indexes;
         this.remote = remote;
         architectures = store.architectures();
-        image = reference.digest().isEmpty() ? resolve(remote.manifest(reference.tag())) : resolveDigest(reference.digest());
+        image = reference.digest().isEmpty() ? resolve(remote.manifest(reference.tag()), architectures)
+                : resolveDigest(reference.digest());
         checkSize();
     }
 
     private ResolvedImage resolveDigest(String digest) throws IOException, ImageException {
         List<ResolvedImage.Platform> platforms = new ArrayList<>();
-        for (String manifest : indexes.manifests(digest, architectures).orElse(List.of(digest))) {
-            Optional<byte[]> stored = store.read(sender, manifest);
+        for (Map.Entry<String, String> listed : indexes.manifests(digest, architectures).entrySet()) {
+            Optional<byte[]> stored = store.read(sender, listed.getValue());
             if (stored.isEmpty()) {
-                return resolve(remote.manifest(digest));
+                return resolve(remote.manifest(digest), architectures);
             }
-            platforms.addAll(resolve(stored.get()).platforms());
+            platforms.add(resolve(stored.get(), Set.of()).platforms().getFirst().listedAs(listed.getKey()));
         }
-        return new ResolvedImage(digest, platforms);
+        return platforms.isEmpty() ? resolve(manifestOf(digest), architectures) : new ResolvedImage(digest, platforms);
     }
 
-    private ResolvedImage resolve(byte[] top) throws IOException, ImageException {
+    private byte[] manifestOf(String digest) throws IOException {
+        Optional<byte[]> stored = store.read(sender, digest);
+        return stored.isPresent() ? stored.get() : remote.manifest(digest);
+    }
+
+    private ResolvedImage resolve(byte[] top, Set<String> wanted) throws IOException, ImageException {
         return ImageResolver.resolve(top, new ImageResolver.Source() {
             @Override
             public byte[] manifest(Blob blob) throws IOException {
-                Optional<byte[]> stored = store.read(sender, blob.digest());
-                return stored.isPresent() ? stored.get() : remote.manifest(blob.digest());
+                return manifestOf(blob.digest());
             }
 
             @Override
@@ -74,7 +80,7 @@ final class ImagePull {
                 Optional<byte[]> stored = store.read(sender, blob.digest());
                 return stored.isPresent() ? stored.get() : remote.blob(blob, position -> { }, InputStream::readAllBytes);
             }
-        }, architectures);
+        }, wanted);
     }
 
     private void checkSize() throws ImageException {

@@ -58,7 +58,7 @@ final class RegistryErrors {
 
     static RegistryException denied(String address, Optional<RegistryCredentials> credentials) {
         return new RegistryException(credentials
-                .map(sent -> address + " refuses " + sent + ", or has no such image; check both")
+                .map(sent -> address + " refuses " + sent + ", or has no such image; check both, and whether they have expired")
                 .orElseGet(() -> address + " has no such image, or wants credentials; check the name, or " + storing(address)));
     }
 

@@ -56,6 +56,10 @@ final class RegistrySession {
                 if (status == 401 && challenges < MAX_CHALLENGES && authorize(response)) {
                     continue;
                 }
+                // ECR refuses an expired token without a challenge. A request without the token gets one.
+                if ((status == 400 || status == 403) && challenges == 0 && authorizations.remove(origin) != null) {
+                    continue;
+                }
                 throw isDenial(status) && isOwn(origin) ? RegistryErrors.denied(location.address(), credentials)
                         : RegistryErrors.answered(origin, call,
                                 location.repository() + (Digests.isValid(tagOrDigest) ? "@" : ":") + tagOrDigest,
@@ -94,7 +98,8 @@ final class RegistrySession {
 
     private FixedAddressCall askForToken(URI realm, AuthChallenge challenge, Optional<RegistryCredentials> own)
             throws IOException {
-        String scopes = challenge.parameters().getOrDefault("scope", "repository:" + location.repository() + ":pull");
+        String scopes = Optional.ofNullable(challenge.parameters().get("scope")).filter(scope -> !scope.isBlank())
+                .orElse("repository:" + location.repository() + ":pull");
         String query = Stream.concat(
                 Stream.ofNullable(challenge.parameters().get("service")).map(service -> parameter("service", service)),
                 Stream.of(scopes.split(" ")).map(scope -> parameter("scope", scope))).collect(Collectors.joining("&"));

@@ -66,7 +66,8 @@ final class RemoteRepository {
             }
             byte[] bytes = call.readNBytes(ImageLimits.MAX_DOCUMENT_BYTES + 1);
             // The parser refuses these two by name. The digest of schema 1 leaves out its signatures.
-            boolean unusable = bytes.length > ImageLimits.MAX_DOCUMENT_BYTES || call.header("Content-Type").contains("prettyjws");
+            boolean unusable = bytes.length > ImageLimits.MAX_DOCUMENT_BYTES
+                    || call.header("Content-Type").contains("distribution.manifest.v1+");
             String announced = unusable ? "" : call.header("Docker-Content-Digest");
             String expected = Digests.isValid(tagOrDigest) ? tagOrDigest : announced;
             if (Digests.isValid(expected) && !Digests.of(bytes).equals(expected)) {

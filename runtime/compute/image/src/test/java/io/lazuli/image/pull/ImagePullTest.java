@@ -14,6 +14,7 @@ import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.TestImage;
 import io.lazuli.testsupport.TestSeed;
 import io.lazuli.testsupport.TestTar;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -59,6 +60,26 @@ class ImagePullTest extends PullFixture {
         assertEquals(Map.of("amd64", IMAGE.digest(), "arm64", arm.digest()), pull().manifests());
         sender = new ImageStore.Sender(Caller.ADMIN, "red");
         assertFails("does not have shop@");
+    }
+
+    @Test
+    void theIndexTellsTheProcessorOfACrossBuiltImage() {
+        TestImage arm = new TestImage().architecture("amd64").layer(BASE).command("arm");
+        byte[] index = TestImage.index(arm.descriptor().replace("amd64", "arm64"), IMAGE.descriptor());
+        registry.push(arm).contents.put("latest", index);
+        Map<String, String> manifests = Map.of("amd64", IMAGE.digest(), "arm64", arm.digest());
+
+        assertEquals(manifests, pull().manifests());
+        registry.contents.clear();
+        assertEquals(manifests, pull(Digests.of(index)).manifests());
+    }
+
+    @Test
+    void schemaOneIsNotTakenForDamage() {
+        registry.contents.put("latest", "{\"schemaVersion\":1}".getBytes(StandardCharsets.UTF_8));
+        registry.interceptor = request -> Map.of("Content-Type", "application/vnd.docker.distribution.manifest.v1+json",
+                "Docker-Content-Digest", IMAGE.digest()).forEach(request.exchange().getResponseHeaders()::add);
+        assertFails("schema 1");
     }
 
     @Test

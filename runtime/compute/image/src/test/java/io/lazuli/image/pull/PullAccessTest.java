@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpsExchange;
 import io.lazuli.api.Caller;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Resource;
@@ -13,6 +14,7 @@ import io.lazuli.image.store.ImageStore;
 import io.lazuli.net.certificate.Issuer;
 import io.lazuli.net.certificate.Pem;
 import io.lazuli.net.client.Trust;
+import io.lazuli.packing.image.Digests;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,6 +35,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.ExtendedSSLSession;
+import javax.net.ssl.SNIHostName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +70,49 @@ class PullAccessTest extends PullFixture {
         assertEquals(Set.of("Basic " + ENCODED), tokens.authorizations());
         assertEquals(Set.of(""), storage.authorizations());
         assertEquals("signature=a%2Fb", storage.seen.getLast().exchange().getRequestURI().getRawQuery());
+    }
+
+    @Test
+    void aTokenThatExpiresWithoutAChallengeIsRenewed() throws IOException {
+        MockRegistry tokens = listed();
+        AtomicInteger valid = new AtomicInteger();
+        tokens.interceptor = request -> request.answer("{\"token\":\"t%s\"}".formatted(valid).getBytes(UTF_8));
+        registry.interceptor = request -> {
+            if (request.header("Authorization").isEmpty()) {
+                request.answer(401, "WWW-Authenticate", challenge(tokens) + ",scope=\"\"");
+            } else if (request.header("Authorization").equals("Bearer t" + valid)) {
+                valid.incrementAndGet();
+            } else {
+                request.answer(request.isFor(LAYER) ? 400 : 403, "Content-Type", "application/json");
+            }
+        };
+
+        pull();
+
+        assertEquals(Collections.nCopies(3, "/token?service=shops&scope=repository:shop:pull"),
+                tokens.seen.stream().map(MockRegistry.Seen::uri).toList());
+    }
+
+    /** The storage behind a public registry chooses its certificate by the name, and its signatures cover host and path. */
+    @Test
+    void aSignedUrlArrivesAsItWasGiven(@TempDir Path directory) throws IOException {
+        String host = "storage.localhost";
+        String target = "/bucket//docker/" + Digests.of(LAYER) + "?key=a%2Fb&signature=exp=1~hmac=c+d";
+        Issuer.Founded ca = Issuer.found(Issuer.THIS_MACHINE, Instant.now());
+        MockRegistry storage = unlisted(Optional.of(ca.issuer().issueToServer(host, Instant.now()))).push(IMAGE);
+        cloud.reachable.put(host, storage.socket());
+        startNode(new Trust(List.of(Files.writeString(directory.resolve("ca"), Pem.of(List.of(ca.root()))))), LONG, LONG);
+        registry.interceptor = request -> {
+            if (request.isFor(LAYER)) {
+                request.answer(307, "Location", "https://" + host + target);
+            }
+        };
+
+        pull();
+
+        HttpsExchange arrived = (HttpsExchange) storage.seen.getFirst().exchange();
+        assertEquals(host + target, arrived.getRequestHeaders().getFirst("Host") + arrived.getRequestURI());
+        assertEquals(List.of(new SNIHostName(host)), ((ExtendedSSLSession) arrived.getSSLSession()).getRequestedServerNames());
     }
 
     @Test
