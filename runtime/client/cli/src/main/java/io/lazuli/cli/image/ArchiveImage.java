@@ -126,7 +126,7 @@ public final class ArchiveImage implements ImageOrigin {
     private void send(AdminClient admin, ImageApi.PutBlob request, Blob blob, LongConsumer progress) {
         Supplier<?> upload = () -> admin.upload(ImageApi.PUT_BLOB, request, () -> content(blob), progress);
         try {
-            upload.get();
+            var unused = upload.get();
         } catch (AdminException | CliException e) {
             // A damaged archive breaks the request off as a lost node does. Only the latter is worth waiting for.
             verify(blob);

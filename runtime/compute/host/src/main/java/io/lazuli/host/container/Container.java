@@ -105,9 +105,14 @@ public final class Container implements AutoCloseable {
 
     /** Makes {@link #runCheck} fail. Any thread. */
     void killCheck() {
-        program.flatMap(ProcessHandle::parent).ifPresent(runc -> shell.handle().children().filter(child -> !child.equals(runc))
-                .findAny().ifPresentOrElse(
-                        checker -> checker.descendants().forEach(ProcessHandle::destroyForcibly), this::kill));
+        program.flatMap(ProcessHandle::parent).ifPresent(runc -> {
+            // These are the shell of the checks, and orphans of earlier checks.
+            List<ProcessHandle> others = shell.handle().children().filter(child -> !child.equals(runc)).toList();
+            others.stream().flatMap(ProcessHandle::descendants).forEach(ProcessHandle::destroyForcibly);
+            if (others.isEmpty()) {
+                kill();
+            }
+        });
     }
 
     /** Begins the orderly stop, which {@link #keepStopping} continues. */

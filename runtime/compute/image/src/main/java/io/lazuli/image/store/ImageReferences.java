@@ -92,7 +92,7 @@ final class ImageReferences {
         state.versions().history().stream().filter(HistoryEntry::wasLive).forEach(entry ->
                 attempt(() -> ofPackage(entry.packageDigest()), "the package of version " + entry.version(), problems)
                         .forEach(image -> versionsOf.apply(image).add(entry.version())));
-        ofRoles(rows.jobs(state.name()).rolesOfActiveRuns()).forEach(versionsOf::apply);
+        ofRoles(rows.jobs(state.name()).rolesOfActiveRuns()).forEach(image -> versions.putIfAbsent(image, new TreeSet<>()));
         List<Used> images = new ArrayList<>();
         versions.forEach((image, numbers) -> {
             Set<Blob> needed = new HashSet<>();
