@@ -15,13 +15,10 @@ record ImageLoad(LaunchedCloud cloud, Path directory) {
             buildah --root "$PWD/store" --storage-driver vfs build -q -f Dockerfile -t oci-archive:image/busybox.tar folder
             """;
     private static final String CONF = """
-            roles.server { kind = web, command = [./busybox, httpd, "-f", "-p", "$(PORT)"], instances = 0 }
-            roles.program { kind = worker, command = [./busybox, sleep, "3600"], instances = 0 }
+            roles.server { kind = web, command = [./busybox, httpd, "-f", "-p", "$(PORT)"], instances = 0%s }
+            roles.program { kind = worker, command = [./busybox, sleep, "3600"], instances = 0%s }
             """;
-    private static final String IMAGE_KEYS = """
-            roles.server { image = ./busybox.tar, port = 8080 }
-            roles.program.image = ./busybox.tar
-            """;
+    private static final String IMAGE = ", image = ./busybox.tar";
     private static final List<String> SIDES = List.of("folder", "image");
 
     void measure(int starts, SpeedTable table) throws IOException, InterruptedException {
@@ -29,8 +26,8 @@ record ImageLoad(LaunchedCloud cloud, Path directory) {
         if (new ProcessBuilder("sh", "-ec", BUILD).directory(sources.toFile()).inheritIO().start().waitFor() != 0) {
             throw new IOException("cannot build the image; install buildah and busybox-static");
         }
-        Files.writeString(sources.resolve("folder/service.conf"), CONF);
-        Files.writeString(sources.resolve("image/service.conf"), CONF + IMAGE_KEYS);
+        Files.writeString(sources.resolve("folder/service.conf"), CONF.formatted("", ""));
+        Files.writeString(sources.resolve("image/service.conf"), CONF.formatted(IMAGE + ", port = 8080", IMAGE));
         cloud.up();
         cloud.lazuli("project", "create", "boxed", "--no-network");
         for (String side : SIDES) {

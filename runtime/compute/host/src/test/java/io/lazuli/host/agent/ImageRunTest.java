@@ -100,7 +100,8 @@ class ImageRunTest extends ImageFixture {
         long pid = run("true");
         awaitLog(KEY, log -> log.contains("checking"));
         ProcessHandle shell = ProcessHandle.of(pid).flatMap(ProcessHandle::parent).flatMap(ProcessHandle::parent).orElseThrow();
-        try (VolumeWriter.Pause unused = volumes.lastUser.pause()) {
+        VolumeWriter.Pause pause = volumes.lastUser.pause();
+        try (pause) {
             for (ProcessHandle member : shell.descendants().toList()) {
                 assertTrue(read(member.pid(), "stat").matches("(?s).*\\) [TZ] .*"));
             }
