@@ -78,7 +78,7 @@ class ConsoleIT {
     class Volumes extends VolumeTests {}
 
     @Nested
-    @Tag(Area.CONTAINERS)
+    @Tag(Area.OPERATIONS)
     class Images extends ImageTests {}
 
     @Nested
