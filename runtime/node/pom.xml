@@ -39,6 +39,8 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-network</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-volume</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-image</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-builder</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-shell</artifactId></dependency>
     <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-entity</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-workflow-link</artifactId></dependency>

@@ -11,6 +11,7 @@ public final class Area {
     public static final String PROMISES = "promises";
 
     public static final String ACCESS = "access";
+    public static final String BUILDS = "builds";
     public static final String COMMANDS = "commands";
     public static final String CONSOLE = "console";
     public static final String CONTAINERS = "containers";
@@ -21,9 +22,11 @@ public final class Area {
     public static final String OPERATIONS = "operations";
     public static final String POSTGRES = "postgres";
     public static final String QUERIES = "queries";
+    public static final String RECIPES = "recipes";
     public static final String RECOVERY = "recovery";
     public static final String ROLES = "roles";
     public static final String SDKS = "sdks";
+    public static final String SHELLS = "shells";
     public static final String SITE = "site";
     public static final String SNAPSHOTS = "snapshots";
     public static final String SPREAD = "spread";

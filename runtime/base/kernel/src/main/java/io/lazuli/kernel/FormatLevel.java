@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 26);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 27);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -117,6 +117,9 @@ public final class FormatLevel {
 
     /** From here on roles may be container images, and snapshots may keep the owners of files. */
     public static final int IMAGES = 26;
+
+    /** From here on the cloud builds, packages may follow Heroku's rules, and runs may be interactive. */
+    public static final int BUILDS = 27;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 

@@ -105,20 +105,24 @@ public final class Tree {
         return resolve(path).map(this::at).filter(Item.File.class::isInstance).map(Item.File.class::cast);
     }
 
+    public boolean isFile(String path) {
+        return file(path).isPresent();
+    }
+
     public boolean isExecutable(String path) {
         return file(path).filter(file -> file.mode() == Item.Mode.EXECUTABLE).isPresent();
     }
 
-    boolean isFolder(String path) {
+    public boolean isFolder(String path) {
         return resolve(path).filter(folders::containsKey).isPresent();
     }
 
     /** In order; none if it is no folder. */
-    List<String> list(String folder) {
+    public List<String> list(String folder) {
         return resolve(folder).map(folders::get).map(listed -> List.copyOf(listed.keySet())).orElse(List.of());
     }
 
-    Optional<String> text(String path) throws IOException, PackingException {
+    public Optional<String> text(String path) throws IOException, PackingException {
         Optional<Item.File> file = file(path);
         return file.isPresent() ? Optional.of(text(path, file.get())) : Optional.empty();
     }

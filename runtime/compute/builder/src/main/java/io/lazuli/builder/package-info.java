@@ -1,0 +1,2 @@
+/** Builds packages and images from their sources. */
+package io.lazuli.builder;

@@ -1,0 +1,2 @@
+/** Connects terminals to runs and instances. */
+package io.lazuli.shell;
