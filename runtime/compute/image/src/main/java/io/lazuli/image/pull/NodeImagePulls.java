@@ -30,6 +30,7 @@ public final class NodeImagePulls implements Service {
                 node.require(SecretValues.class), node.require(ProjectEgress.class), node.require(OutsideClient.class)),
                 PullLimits.DEFAULT);
         node.closeBeforeActors(puller);
+        node.provide(ImagePulls.class, new BlockingPulls(puller::poll, PullLimits.DEFAULT.retries()));
         node.backup(ItemKind.REGISTRIES, new RegistryTransfer(node.documents(), () -> requireLevel(node)));
         node.routes(routes -> {
             new RegistryRoutes(node.documents(), () -> requireLevel(node)).addTo(routes);
