@@ -46,9 +46,19 @@ public final class Packer {
                         : make(scratch, packer -> packer.packZip(zip, source));
             }
         } catch (ZipException | EOFException e) {
-            throw new PackingException("the archive is damaged or incomplete: "
-                    + Objects.toString(e.getMessage(), "it ends early"));
+            throw damaged(e);
         }
+    }
+
+    static PackingException damaged(IOException cause) {
+        return new PackingException("the archive is damaged or incomplete: "
+                + Objects.toString(cause.getMessage(), "it ends early"));
+    }
+
+    /** For the contents of a tar file. */
+    static FileChannel spool(Path scratch) throws IOException {
+        return FileChannel.open(Files.createTempFile(scratch, "lazuli-spool-", ""),
+                StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
     }
 
     /** Refuses a folder in which no roles can be found. */
@@ -102,14 +112,13 @@ public final class Packer {
     }
 
     private Packed packTar(Path file) throws IOException, PackingException {
-        try (FileChannel spool = FileChannel.open(Files.createTempFile(result.getParent(), "lazuli-spool-", ""),
-                StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
+        try (FileChannel spool = spool(result.getParent())) {
             return pack(unwrapped(TarReader.read(file, spool).top()));
         }
     }
 
     /** Most archives of a folder have that folder itself as their only item. */
-    private static Item.Folder unwrapped(Item.Folder top) throws IOException {
+    static Item.Folder unwrapped(Item.Folder top) throws IOException {
         List<Map.Entry<String, Item>> items =
                 top.listing().list().entrySet().stream().filter(item -> !Selection.isOfFinder(item.getKey())).toList();
         if (items.size() == 1 && items.getFirst().getValue() instanceof Item.Folder only) {

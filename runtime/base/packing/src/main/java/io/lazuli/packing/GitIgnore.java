@@ -1,0 +1,179 @@
+package io.lazuli.packing;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Shows a folder without what Git ignores. It matches the patterns itself, so it works without git and in archives. */
+final class GitIgnore {
+
+    private static final String FILE = ".gitignore";
+    /** Only a pattern that ignores everything matches this name. */
+    private static final String ANY_NAME = "\0";
+    private static final int MAX_NAMED = 5;
+    private static final Repository NO_REPOSITORY = new Repository(Collections.emptyNavigableMap(), false);
+
+    private final Optional<Path> disk;
+    private final Map<String, String> environment;
+    private final NavigableSet<String> wanted;
+    private final Set<String> leftOut = new TreeSet<>();
+    private final Set<String> warnings = new TreeSet<>();
+
+    /** @param tracked as {@link GitCheckout#tracked} */
+    private record Repository(NavigableMap<String, Boolean> tracked, boolean ignoresCase) {
+
+        String folded(String text) {
+            return ignoresCase ? text.toLowerCase(Locale.ROOT) : text;
+        }
+    }
+
+    /**
+     * A path as its repository sees it.
+     *
+     * @param ignored whether a pattern names it or a folder above it
+     */
+    private record Position(Repository repository, List<String> names, List<IgnoreRule> rules, boolean ignored) {
+
+        static Position topOf(Repository repository) {
+            return new Position(repository, List.of(), List.of(), false);
+        }
+
+        Position with(Item patterns) throws IOException, PackingException {
+            if (!(patterns instanceof Item.File file)) {
+                return this;
+            }
+            Stream<IgnoreRule> own = repository.folded(Tree.text(FILE, file)).lines()
+                    .flatMap(line -> IgnoreRule.parse(line, names.size(), new LongAdder()).stream());
+            return new Position(repository, names, Stream.concat(rules.stream(), own).toList(), ignored);
+        }
+
+        Position with(Path patterns) throws IOException, PackingException {
+            return Files.isReadable(patterns) ? with(DiskFolder.itemAt(patterns)) : this;
+        }
+
+        Position child(String name, boolean folder) {
+            List<String> path = Stream.concat(names.stream(), Stream.of(name)).toList();
+            List<String> folded = path.stream().map(repository::folded).toList();
+            return new Position(repository, path, rules, ignored || rules.reversed().stream()
+                    .filter(rule -> rule.matches(folded, folder)).limit(1).anyMatch(rule -> !rule.negated()));
+        }
+
+        boolean isTracked() {
+            return hasAtOrBelow(repository.tracked().navigableKeySet(), String.join("/", names));
+        }
+
+        boolean isSubmodule() {
+            return repository.tracked().getOrDefault(String.join("/", names), false);
+        }
+    }
+
+    /**
+     * @param disk the real path of the folder; empty for an archive
+     * @param wanted paths that stay although Git ignores them
+     */
+    GitIgnore(Optional<Path> disk, Map<String, String> environment, Collection<String> wanted) {
+        this.disk = disk;
+        this.environment = environment;
+        this.wanted = new TreeSet<>(wanted);
+    }
+
+    Item.Folder filter(Item.Folder top) throws IOException, PackingException {
+        return filter(top, "", start(""));
+    }
+
+    private Position start(String path) throws IOException, PackingException {
+        GitCheckout git = disk.flatMap(top -> GitCheckout.around(top.resolve(GitCheckout.pathOf(path)), environment))
+                .orElse(null);
+        if (git == null) {
+            return Position.topOf(NO_REPOSITORY);
+        }
+        Optional<NavigableMap<String, Boolean>> tracked = git.tracked();
+        if (tracked.isEmpty()) {
+            warnings.add("git is missing or cannot read " + git.top() + ", so its patterns leave out tracked files too.");
+        }
+        Position position = Position.topOf(new Repository(tracked.orElseGet(TreeMap::new), git.ignoresCase()));
+        for (Path file : git.excludeFiles()) {
+            position = position.with(file);
+        }
+        for (Path above = git.top(); !above.equals(git.folder()); ) {
+            Path name = git.folder().getName(above.getNameCount());
+            position = position.with(above.resolve(FILE)).child(FileNameDecoder.of(name), true);
+            above = above.resolve(name);
+        }
+        // A folder that a repository ignores as a whole is no part of it.
+        return position.repository().tracked().isEmpty() && position.child(ANY_NAME, false).ignored()
+                ? Position.topOf(NO_REPOSITORY) : position;
+    }
+
+    private Item.Folder filter(Item.Folder folder, String path, Position position) {
+        return new Item.Folder(() -> {
+            try {
+                SortedMap<String, Item> items = folder.listing().list();
+                return Selection.isDataOfCloud(items) ? items : kept(items, path, position);
+            } catch (PackingException e) {
+                throw new IOException(e.getMessage(), e);
+            }
+        });
+    }
+
+    private SortedMap<String, Item> kept(SortedMap<String, Item> items, String path, Position outer)
+            throws IOException, PackingException {
+        if (items.isEmpty() && outer.isSubmodule()) {
+            warnings.add("The submodule " + path + " is empty; 'git submodule update --init --recursive' fetches it.");
+        }
+        Position here = positionIn(items, path, outer).with(items.get(FILE));
+        SortedMap<String, Item> kept = new TreeMap<>();
+        items.forEach((name, item) -> {
+            String inner = FileNameDecoder.join(path, name);
+            Position child = here.child(name, item instanceof Item.Folder);
+            if (name.equals(Selection.IGNORE_FILE) || (child.ignored() && wanted.contains(inner))) {
+                kept.put(name, item);
+            } else if (child.ignored() && !child.isTracked() && !hasAtOrBelow(wanted, inner)) {
+                leftOut.add(inner);
+            } else if (!name.equals(GitCheckout.DIRECTORY)) {
+                kept.put(name, item instanceof Item.Folder below ? filter(below, inner, child) : item);
+            }
+        });
+        return kept;
+    }
+
+    /** The patterns of an outer repository do not reach into an inner one. */
+    private Position positionIn(Map<String, Item> items, String path, Position outer) throws IOException, PackingException {
+        return !path.isEmpty() && items.containsKey(GitCheckout.DIRECTORY) && (outer.isSubmodule() || !outer.ignored())
+                ? start(path) : outer;
+    }
+
+    private static boolean hasAtOrBelow(NavigableSet<String> paths, String path) {
+        return paths.contains(path) || Objects.toString(paths.ceiling(path + "/"), "").startsWith(path + "/");
+    }
+
+    /** Sentences about the folders that have been listed. */
+    List<String> notes() {
+        List<String> notes = new ArrayList<>(warnings);
+        if (!leftOut.isEmpty()) {
+            notes.add("Not sent, because Git ignores it: " + leftOut.stream()
+                    .sorted(Comparator.comparingInt(path -> Tree.names(path).size())).limit(MAX_NAMED)
+                    .collect(Collectors.joining(", "))
+                    + (leftOut.size() > MAX_NAMED ? " and " + (leftOut.size() - MAX_NAMED) + " more." : "."));
+        }
+        return notes;
+    }
+}
