@@ -30,8 +30,15 @@ public final class JobProtocol {
      * @param startId unique for the deployment's name
      * @param runnerId of the only runner that may carry it out
      * @param spec its index is the run's number; its generation tells deployments of the same name apart
+     * @param interactive whether its program waits for a caller, who gets its input and output
      */
-    public record Order(long startId, String runnerId, InstanceSpec spec, List<String> arguments, boolean stop) {}
+    public record Order(
+            long startId, String runnerId, InstanceSpec spec, List<String> arguments, boolean stop, boolean interactive) {
+
+        public Order(long startId, String runnerId, InstanceSpec spec, List<String> arguments, boolean stop) {
+            this(startId, runnerId, spec, arguments, stop, false);
+        }
+    }
 
     /**
      * What has become of a deployment's runs on a node.

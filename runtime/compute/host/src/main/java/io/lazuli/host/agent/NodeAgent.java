@@ -58,6 +58,8 @@ import io.lazuli.host.queue.QueueClient;
 import io.lazuli.host.room.NodeResources;
 import io.lazuli.host.room.ResourceSampler;
 import io.lazuli.host.sandbox.Sandboxes;
+import io.lazuli.host.session.SessionRegistry;
+import io.lazuli.host.session.Sessions;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
@@ -203,7 +205,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         this.instanceSurroundings = new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), allocator,
                 storage, runs, new Grants(projectResources, sandboxes, files, tokens, blocking, networks, storage, containers),
                 new RoleHostNames(context.getSystem().settings().config()),
-                new ProgramFiles(packages.trees(), settings.overlays(), disk.writes()), nodeResources, programVolumes);
+                new ProgramFiles(packages.trees(), settings.overlays(), disk.writes()), nodeResources, programVolumes,
+                new SessionRegistry());
         this.programFinder = new ProgramFinder(node, packages, sandboxes, settings.environment(), blocking);
         this.roleHosts = new RoleHosts(context,
                 new RoleHost.Surroundings(
@@ -273,6 +276,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 reconcile();
             }
             case ProgramSearch.Request request -> programFinder.answer(request);
+            case Sessions.Get get -> get.replyTo().tell(instanceSurroundings.sessions().with(get.calls()));
             case HandOver handOver -> onHandOver(handOver);
             case NodeAgentProtocol.Suspend suspend -> onSuspend(suspend);
             case Timeout timeout -> onTimeout(timeout);
@@ -446,6 +450,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private void reconcile() {
         instanceSurroundings.programFiles().writes().assign(workload.instances());
         List<InstanceSpec> assigned = workload.instances().stream().filter(spec -> !diskHolds.isHeld(spec)).toList();
+        instanceSurroundings.sessions().assign(assigned);
         containers.use(assigned);
         packageSweeper.use(Stream.concat(assigned.stream(), instances.all().map(Running::spec)));
         if (volumeHolds.update(workload.instances(), Clock.system().epochMillis())) {

@@ -28,6 +28,7 @@ import io.lazuli.host.process.RoleHost;
 import io.lazuli.host.program.ProgramFiles;
 import io.lazuli.host.program.ProgramVolumes;
 import io.lazuli.host.room.NodeResources;
+import io.lazuli.host.session.SessionRegistry;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import java.time.Duration;
@@ -104,7 +105,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     public record Surroundings(
             HostSettings settings, PackageCache packages, CodeRunner runner, InstanceLogs logs, Clock clock, RunAllocator places,
             StorageAccess storage, RunListener runs, Grants grants, RoleHostNames hostNames, ProgramFiles programFiles,
-            NodeResources room, ProgramVolumes volumes) {
+            NodeResources room, ProgramVolumes volumes, SessionRegistry sessions) {
 
         /** An image needs its package only for the files that it mounts. */
         public CompletionStage<RoleJars> packageOf(InstanceSpec spec) {

@@ -1,0 +1,27 @@
+package io.lazuli.host.session;
+
+import io.lazuli.host.CopyId;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.NodeAgentProtocol;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** Opens the sessions of one node. Any thread; no method blocks. A refusal is a failure of {@link Session#started}. */
+public interface Sessions {
+
+    /** For the agent of this node. The answer holds as long as that agent lives. */
+    record Get(SystemCalls calls, ActorRef<Sessions> replyTo) implements NodeAgentProtocol.LocalCommand {}
+
+    /**
+     * Runs a command beside an instance.
+     *
+     * @param meant says which copies the caller means and may enter. The newest of them is taken
+     */
+    Session exec(InstanceKey key, Predicate<InstanceSpec> meant, List<String> command, Optional<Terminal> terminal);
+
+    /** Lets an interactive run start its command. The session waits until it is closed, also for the run's order. */
+    Session attach(CopyId run, Optional<Terminal> terminal);
+}
