@@ -15,7 +15,7 @@ public final class RoleFinder {
 
     static final List<String> SERVICE_CONFS =
             List.of(JavaArchive.SERVICE_CONF, SERVICE_CONF, JavaArchive.BOOT_SERVICE_CONF, JavaArchive.WAR_SERVICE_CONF);
-    private static final String INDEX = "index.html";
+    static final String INDEX = "index.html";
     private static final List<String> BUILD_FOLDERS = List.of("target", "build/libs");
     private static final Pattern BUILT =
             Pattern.compile("(?!original-).*(?<!-plain|-sources|-javadoc|-tests)\\.[jw]ar", Pattern.CASE_INSENSITIVE);

@@ -23,6 +23,7 @@ public final class Tree {
 
     private static final Pattern DRIVE = Pattern.compile("[A-Za-z]:.*", Pattern.DOTALL);
     private static final int SHOWN_CHARS = 80;
+    private static final int HEAD_BYTES = 1 << 10;
 
     /** All folders by their paths. */
     private final Map<String, SortedMap<String, Item>> folders = new HashMap<>(Map.of("", new TreeMap<>()));
@@ -125,6 +126,14 @@ public final class Tree {
     public Optional<String> text(String path) throws IOException, PackingException {
         Optional<Item.File> file = file(path);
         return file.isPresent() ? Optional.of(text(path, file.get())) : Optional.empty();
+    }
+
+    /** The first lines of a file of any size. It is empty if there is no such file. */
+    public String head(String path) throws IOException {
+        Optional<Item.File> file = file(path);
+        try (InputStream in = file.isPresent() ? file.get().content().open() : InputStream.nullInputStream()) {
+            return new String(in.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1);
+        }
     }
 
     static String text(String path, Item.File file) throws IOException, PackingException {

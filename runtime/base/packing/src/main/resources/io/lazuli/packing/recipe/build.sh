@@ -1,0 +1,60 @@
+# shellcheck shell=sh disable=SC2016,SC2034,SC2154
+# Runs a build. The functions of its recipes and the variables of its plan stand before this part.
+set -e
+app=$(pwd -P)
+cache=$LAZULI_CACHE_DIR
+tools=.lazuli-tools
+
+fail() {
+  printf 'lazuli: %s\n' "$*" >&2
+  exit 1
+}
+
+step() {
+  printf '$ %s\n' "$*"
+  "$@"
+}
+
+has() { command -v "$1" >/dev/null; }
+
+# Each program of the result starts with these lines, before those of the application's own profile.
+profile() {
+  mkdir -p .profile.d
+  printf '%s\n' "$@" >>.profile.d/00-lazuli.sh
+}
+
+profile_listen_address() {
+  profile 'case $HOST in *:*) LAZULI_LISTEN="[$HOST]:$PORT" ;; *) LAZULI_LISTEN="$HOST:$PORT" ;; esac' 'export LAZULI_LISTEN'
+}
+
+default_process() {
+  if ! $has_roles && [ ! -s Procfile ]; then
+    printf '%s\n' "$1" >Procfile
+    printf 'There is no Procfile, so it gets one: %s\n' "$1"
+  fi
+}
+
+home_file() {
+  mkdir -p "$(dirname "$HOME/$1")"
+  [ -z "$2" ] || printf '%s\n' "$2" >"$HOME/$1"
+}
+
+home_file .npmrc "$LAZULI_NPMRC"
+home_file .m2/settings.xml "$LAZULI_MAVEN_SETTINGS"
+home_file .nuget/NuGet/NuGet.Config "$LAZULI_NUGET_CONFIG"
+unset LAZULI_NPMRC LAZULI_MAVEN_SETTINGS LAZULI_NUGET_CONFIG
+
+export XDG_CACHE_HOME="$cache" NPM_CONFIG_CACHE="$cache/npm" PIP_CACHE_DIR="$cache/pip" NUGET_PACKAGES="$cache/nuget"
+export GRADLE_USER_HOME="$cache/gradle" GOMODCACHE="$cache/go" CARGO_HOME="$cache/cargo"
+export DO_NOT_TRACK=1 NEXT_TELEMETRY_DISABLED=1 DOTNET_CLI_TELEMETRY_OPTOUT=1 NG_CLI_ANALYTICS=false
+export ASTRO_TELEMETRY_DISABLED=1 NUXT_TELEMETRY_DISABLED=1 GATSBY_TELEMETRY_DISABLED=1
+
+for recipe in $recipes; do "${recipe}_prepare"; done
+if [ -n "$build_command" ]; then
+  printf '$ %s\n' "$build_command"
+  "$(command -v bash || echo sh)" -ec "$build_command"
+else
+  for recipe in $recipes; do "${recipe}_build"; done
+fi
+for recipe in $recipes; do "${recipe}_finish"; done
+[ -z "$web_line" ] || default_process "web: $web_line"

@@ -1,0 +1,26 @@
+# shellcheck shell=sh disable=SC2016,SC2154
+# The recipe for Maven.
+
+maven_prepare() {
+  mkdir -p "$cache/maven"
+  ln -s "$cache/maven" "$HOME/.m2/repository"
+  # A JVM ignores HOME, and Maven's own variable cannot have a path with spaces.
+  export JDK_JAVA_OPTIONS="\"-Duser.home=$HOME\" $JDK_JAVA_OPTIONS" MAVEN_USER_HOME="$cache/maven-wrapper"
+  unset MAVEN_CONFIG
+}
+
+maven_build() {
+  set -- --batch-mode --no-transfer-progress --update-snapshots -Dstyle.color=never -DskipTests package
+  if ! $has_roles && grep -q quarkus pom.xml; then set -- "$@" -Dquarkus.package.jar.type=uber-jar; fi
+  if [ -f mvnw ] && [ -f .mvn/wrapper/maven-wrapper.properties ]; then
+    # A checkout on Windows may have changed the line ends.
+    tr -d '\r' <mvnw >"$TMPDIR/mvnw"
+    cat "$TMPDIR/mvnw" >mvnw
+    step sh ./mvnw "$@"
+  else
+    has mvn || fail "the toolchain has no Maven; add Maven's wrapper to the source, or ask the cloud's owner"
+    step mvn "$@"
+  fi
+}
+
+maven_finish() { :; }

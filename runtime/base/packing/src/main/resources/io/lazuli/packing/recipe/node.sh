@@ -1,0 +1,64 @@
+# shellcheck shell=sh disable=SC2016,SC2154
+# The recipe for Node.js. Development libraries stay, because many start scripts and migrations use them.
+
+node_prepare() {
+  export NPM_CONFIG_FUND=false NPM_CONFIG_AUDIT=false NPM_CONFIG_UPDATE_NOTIFIER=false
+  export PATH="$app/$tools/node/bin:$PATH:$app/node_modules/.bin"
+  profile 'export NODE_ENV="${NODE_ENV:-production}" NEXT_TELEMETRY_DISABLED=1 NPM_CONFIG_UPDATE_NOTIFIER=false'
+  case $build_command in '' | *"$node_manager"*) node_install_manager ;; esac
+  if [ -d "$cache/next" ] && [ ! -e .next ]; then
+    mkdir .next
+    mv "$cache/next" .next/cache
+  fi
+}
+
+# It stays in the package, because a Procfile may call it.
+node_install_manager() {
+  has npm || fail "the toolchain has Node.js, but no npm"
+  [ -n "$node_manager_package" ] || return 0
+  step npm install --global --prefer-offline --prefix "$tools/node" "$node_manager_package"
+  export PNPM_HOME="$cache/pnpm-home" YARN_GLOBAL_FOLDER="$cache/yarn-global"
+  # Plug'n'Play would lead into the cache, which instances do not have.
+  export YARN_NODE_LINKER=node-modules YARN_ENABLE_TELEMETRY=0
+  profile 'export PATH="$PWD/'"$tools"'/node/bin:$PATH" YARN_NODE_LINKER=node-modules YARN_ENABLE_TELEMETRY=0' \
+    'export pnpm_config_verify_deps_before_run=false'
+}
+
+node_build() {
+  case $node_manager_package in
+    pnpm@*) node_install pnpm-lock.yaml --frozen-lockfile pnpm install --reporter=append-only ;;
+    yarn@*)
+      node_lead_yarn_to_mirror
+      node_install yarn.lock --frozen-lockfile yarn install --non-interactive --no-progress
+      ;;
+    @yarnpkg/*) node_install yarn.lock --immutable yarn install ;;
+    *) if [ -f package-lock.json ] || [ -f npm-shrinkwrap.json ]; then
+      step npm ci --include=dev
+    else
+      step npm install --include=dev
+    fi ;;
+  esac
+  export NODE_ENV="${NODE_ENV:-production}"
+  [ -z "$node_script" ] || step "$node_manager" run "$node_script"
+}
+
+# node_install LOCK_FILE OPTION_FOR_IT COMMAND...
+node_install() (
+  [ ! -f "$1" ] || set -- "$@" "$2"
+  shift 2
+  unset NODE_ENV
+  step "$@"
+)
+
+# Yarn 1 takes the addresses in its lock file as they are.
+node_lead_yarn_to_mirror() {
+  [ -n "$NPM_CONFIG_REGISTRY" ] || return 0
+  home_file .yarnrc "registry \"$NPM_CONFIG_REGISTRY\""
+  [ ! -f yarn.lock ] || node -e 'fs.writeFileSync("yarn.lock", fs.readFileSync("yarn.lock", "utf8").replace(
+    /https:\/\/registry\.(yarnpkg\.com|npmjs\.org)\//g, () => process.env.NPM_CONFIG_REGISTRY.replace(/\/*$/, "/")))'
+}
+
+node_finish() {
+  rm -rf node_modules/.cache "$cache/next"
+  [ ! -d .next/cache ] || mv .next/cache "$cache/next"
+}

@@ -1,0 +1,79 @@
+# shellcheck shell=sh disable=SC2016,SC2154
+# The recipe for Python. It installs into a virtual environment, which relocate.py then frees from its path.
+
+python_prepare() {
+  python_base=$(python3 -c 'import sys; print(sys.executable)')
+  export VIRTUAL_ENV="$app/$tools/python" PIP_DISABLE_PIP_VERSION_CHECK=1 PIP_NO_INPUT=1 PIP_PROGRESS_BAR=off PYTHONUNBUFFERED=1
+  # With this, compiled modules are checked by their hash. A package keeps no times.
+  export SOURCE_DATE_EPOCH="${SOURCE_DATE_EPOCH:-315532800}"
+  python_environment "$VIRTUAL_ENV"
+  export PATH="$VIRTUAL_ENV/bin:$PATH"
+}
+
+# It borrows the pip of the toolchain. That saves seconds, and needs no ensurepip, which Debian ships apart.
+python_environment() {
+  if python_pip=$("$python_base" -c 'import pip; print(pip.__path__[0])' 2>/dev/null); then
+    "$python_base" -m venv --without-pip "$1"
+    cp -RLp "$python_pip" "$1"/lib/python*/site-packages/
+    printf '%s\n' '#!/bin/sh' 'exec "${0%/*}/python3" -m pip "$@"' >"$1/bin/pip"
+    chmod +x "$1/bin/pip"
+    ln -s pip "$1/bin/pip3"
+  else
+    "$python_base" -m venv "$1" || fail "the toolchain has Python, but no pip; Debian's package is python3-pip"
+  fi
+}
+
+# Such a tool stays apart from the application's libraries.
+python_tool() {
+  if ! has "$1"; then
+    python_environment "$HOME/python-tool"
+    step "$HOME/python-tool/bin/pip" install --quiet "$1"
+    PATH="$PATH:$HOME/python-tool/bin"
+  fi
+}
+
+python_build() {
+  python_requirements=$TMPDIR/requirements.txt
+  case $python_list in
+    requirements.txt) python_requirements=requirements.txt ;;
+    pyproject.toml) printf '%s' "$python_libraries" >"$python_requirements" ;;
+    uv.lock)
+      python_tool uv
+      step uv export --quiet --frozen --no-dev --no-emit-project --no-editable --no-hashes --output-file "$python_requirements"
+      ;;
+    Pipfile.lock)
+      python_tool pipenv
+      pipenv requirements >"$python_requirements"
+      ;;
+    poetry.lock)
+      python_tool poetry
+      step poetry install --only main --no-root --no-interaction
+      ;;
+  esac
+  [ ! -s "$python_requirements" ] || step pip install -r "$python_requirements"
+  if $python_installs_itself; then step pip install .; fi
+  case $web_line in gunicorn* | uvicorn*) [ -e "$VIRTUAL_ENV/bin/${web_line%% *}" ] || step pip install "${web_line%% *}" ;; esac
+  if $is_site && [ -f mkdocs.yml ]; then step mkdocs build; fi
+  if [ -n "$python_manage" ] && [ -e "$VIRTUAL_ENV/bin/django-admin" ]; then python_collect_static_files; fi
+}
+
+python_collect_static_files() {
+  case $DISABLE_COLLECTSTATIC in '' | 0 | [Ff]alse) ;; *) return 0 ;; esac
+  if step python "./$python_manage" collectstatic --noinput 2>"$TMPDIR/errors"; then
+    cat "$TMPDIR/errors"
+  elif grep -q "without having set the STATIC_ROOT\|Unknown command: 'collectstatic'" "$TMPDIR/errors" &&
+    python "./$python_manage" diffsettings >/dev/null 2>>"$TMPDIR/errors"; then
+    echo "No static files are collected: the settings lack STATIC_ROOT or django.contrib.staticfiles."
+  else
+    cat "$TMPDIR/errors"
+    fail "collectstatic has failed. A build has no database, and only the settings of --build-set and --build-secret." \
+      "--build-set DISABLE_COLLECTSTATIC=1 skips this step."
+  fi
+}
+
+python_finish() {
+  "$python_base" -I -c "$python_relocate" "$VIRTUAL_ENV"
+  profile 'export PYTHONUSERBASE="$PWD/'"$tools"'/python" PYTHONUNBUFFERED="${PYTHONUNBUFFERED-1}"' \
+    'export PATH="$PYTHONUSERBASE/bin:$PATH" PYTHONPATH="${PYTHONPATH:-$PWD}"'
+  profile_listen_address
+}
