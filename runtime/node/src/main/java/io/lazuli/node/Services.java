@@ -4,6 +4,7 @@ import io.lazuli.admin.NodeAdmin;
 import io.lazuli.admin.tokens.NodeTokens;
 import io.lazuli.audit.NodeAudit;
 import io.lazuli.backup.service.NodeBackups;
+import io.lazuli.builder.toolchain.ToolchainService;
 import io.lazuli.certs.NodeCertificates;
 import io.lazuli.certs.acme.NodeAcme;
 import io.lazuli.cluster.NodeCluster;
@@ -117,6 +118,7 @@ public final class Services {
                 new NodeCharts(),
                 new NodeEgress(),
                 new NodeImagePulls(),
+                new ToolchainService(),
                 new NodeNetworks(),
                 new NodeVolumes(),
                 new NodeUnsavedFiles(),

@@ -40,6 +40,8 @@ import io.lazuli.cli.shell.ShellCommands;
 import io.lazuli.cli.status.StatusCommand;
 import io.lazuli.cli.sync.SyncCommand;
 import io.lazuli.cli.team.TeamCli;
+import io.lazuli.cli.toolchain.MirrorCommand;
+import io.lazuli.cli.toolchain.ToolchainCommand;
 import io.lazuli.cli.top.TopCommand;
 import io.lazuli.cli.upgrade.UpgradeCommand;
 import io.lazuli.cli.volume.VolumeCommand;
@@ -69,6 +71,7 @@ public final class CliServices {
             new DatabaseCli(),
             commands(List.of(VolumeCommand.class, ImageCommand.class)),
             commands(List.of(RegistryCommand.class), "registry"),
+            commands(List.of(ToolchainCommand.class, MirrorCommand.class), "toolchain", "mirror"),
             commands(List.of(TopCommand.class, EventsCommand.class)),
             commands(ShellCommands.ALL),
             commands(List.of(LoginCommand.class, LogoutCommand.class)),

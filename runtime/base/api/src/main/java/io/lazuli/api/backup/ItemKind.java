@@ -33,6 +33,8 @@ public record ItemKind(@JsonValue String name) implements Comparable<ItemKind> {
     public static final ItemKind NETWORK = new ItemKind("NETWORK");
     /** The registries and mirrors that the cloud's owner has listed. */
     public static final ItemKind REGISTRIES = new ItemKind("REGISTRIES");
+    /** The toolchain images and package mirrors of builds. */
+    public static final ItemKind TOOLCHAINS = new ItemKind("TOOLCHAINS");
     /** One secret with its versions. Its name is {@code PROJECT/NAME}. */
     public static final ItemKind SECRET = new ItemKind("SECRET");
     /** A SQL database. */
