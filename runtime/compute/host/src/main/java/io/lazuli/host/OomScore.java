@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.function.IntUnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,11 +26,20 @@ public final class OomScore {
 
     /** To be called before role code runs, so that the processes which it starts inherit the value. Needs no privilege. */
     public static void raise(ProcessHandle role) {
+        set(role, OomScore::ofRole);
+    }
+
+    /** The same for code that shall end before any role. */
+    public static void maximize(ProcessHandle code) {
+        set(code, ofNode -> MAX);
+    }
+
+    private static void set(ProcessHandle role, IntUnaryOperator byScoreOfNode) {
         if (!Files.exists(OWN)) {
             return;
         }
         try {
-            int value = ofRole(Integer.parseInt(Files.readString(OWN).strip()));
+            int value = byScoreOfNode.applyAsInt(Integer.parseInt(Files.readString(OWN).strip()));
             Path file = Path.of("/proc", Long.toString(role.pid()), "oom_score_adj");
             Files.writeString(file, Integer.toString(value), StandardOpenOption.WRITE);
         } catch (IOException | NumberFormatException e) {

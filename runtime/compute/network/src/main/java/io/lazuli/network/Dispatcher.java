@@ -98,6 +98,8 @@ final class Dispatcher extends ChannelInboundHandlerAdapter {
         SandboxLink link = hub.linkAt(channel.remoteAddress().getAddress()).orElse(null);
         if (link == null || link.connections.size() >= node.settings().maxConnections()) {
             refuse(channel, link == null ? "its sandbox has ended" : nameOf(link) + " has lazuli.network.max-connections");
+        } else if (link.build) {
+            toNode(channel, link);
         } else if (hub.plan.names().contains(channel.localAddress().getAddress())) {
             toRole(channel, link);
         } else if (channel.localAddress().equals(node.gatewayAddress())) {

@@ -1,8 +1,6 @@
 package io.lazuli.network;
 
-import io.lazuli.host.InstanceSpec;
 import io.lazuli.kernel.Clock;
-import io.lazuli.kernel.HostPort;
 import io.lazuli.net.listen.DescriptorBudget;
 import io.lazuli.network.hub.HubProcess;
 import io.lazuli.network.hub.Namespace;
@@ -31,7 +29,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -136,13 +133,13 @@ final class Hub implements AutoCloseable {
     }
 
     /** The new network has its rules when this returns. */
-    synchronized SandboxLink open(InstanceSpec spec, Set<HostPort> services, Supplier<Reach> newest) throws IOException {
+    synchronized SandboxLink open(LinkSpec spec, Supplier<Reach> newest) throws IOException {
         // Numbers take turns, because the kernel may keep a namespace and its connections for minutes.
         lastNumber = IntStream.rangeClosed(1, AddressPlan.MAX_SANDBOXES)
                 .map(step -> (lastNumber + step) % AddressPlan.MAX_SANDBOXES)
                 .filter(number -> linkAt(plan.sandbox(number)).isEmpty()).findFirst()
                 .orElseThrow(() -> new IOException("this node has " + AddressPlan.MAX_SANDBOXES + " networks already"));
-        SandboxLink link = new SandboxLink(this, lastNumber, newNamespace(lastNumber, spec.options().hasImage()), spec, services);
+        SandboxLink link = new SandboxLink(this, lastNumber, newNamespace(lastNumber, spec.options().hasImage()), spec);
         linksByAddress.put(plan.sandbox(link.number), link);
         linksByAddress.put(plan.sandbox6(link.number), link);
         try {

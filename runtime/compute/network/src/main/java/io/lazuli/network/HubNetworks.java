@@ -1,8 +1,10 @@
 package io.lazuli.network;
 
 import io.lazuli.gateway.service.ImageRelay;
+import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.RelayAccess;
+import io.lazuli.host.Tenancy;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.host.network.SandboxNetworks;
 import io.lazuli.kernel.Blocking;
@@ -177,14 +179,23 @@ final class HubNetworks implements SandboxNetworks, AutoCloseable {
                 listener.run();
             }
         }
-        if (!reader.knows(spec.tenancy())) {
+        Set<HostPort> all = Stream.concat(services.stream(), endpoints.ofAllCode()).collect(Collectors.toSet());
+        return link(spec.tenancy(), LinkSpec.of(spec, all));
+    }
+
+    @Override
+    public NetworkNamespace openForBuild(Tenancy tenancy, InstanceKey key, Set<HostPort> mirrors) throws IOException {
+        return link(tenancy, LinkSpec.ofBuild(tenancy, key, mirrors));
+    }
+
+    private SandboxLink link(Tenancy tenancy, LinkSpec spec) throws IOException {
+        if (!reader.knows(tenancy)) {
             reader.readPolicy();
         } else if (requireHub().links().isEmpty()) {
             readPolicyOrKeepIt();
         }
-        Set<HostPort> all = Stream.concat(services.stream(), endpoints.ofAllCode()).collect(Collectors.toSet());
-        reader.addServices(all);
-        return requireHub().open(spec, all, reader::newest);
+        reader.addServices(spec.services());
+        return requireHub().open(spec, reader::newest);
     }
 
     @Override

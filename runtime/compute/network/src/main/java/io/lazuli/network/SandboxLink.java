@@ -1,7 +1,6 @@
 package io.lazuli.network;
 
 import io.lazuli.gateway.PrivateGateway.Caller;
-import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.kernel.HostPort;
@@ -24,6 +23,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One sandbox's network, and its connections to the node. Any thread. */
 final class SandboxLink implements NetworkNamespace {
@@ -32,6 +32,7 @@ final class SandboxLink implements NetworkNamespace {
     final Caller caller;
     final Set<HostPort> services;
     final RoleOptions options;
+    final boolean build;
     final Namespace namespace;
     final NameServer nameServer;
     /** Each with the condition under which it may go on. */
@@ -42,15 +43,17 @@ final class SandboxLink implements NetworkNamespace {
     private volatile Set<InetSocketAddress> served = Set.of();
     private volatile OptionalLong closedAtNanos = OptionalLong.empty();
 
-    SandboxLink(Hub hub, int number, Namespace namespace, InstanceSpec spec, Set<HostPort> services) {
+    SandboxLink(Hub hub, int number, Namespace namespace, LinkSpec spec) {
         this.hub = hub;
         this.number = number;
         this.namespace = namespace;
-        this.services = services;
+        this.services = spec.services();
+        this.build = spec.build();
         this.options = spec.options();
-        this.caller = Caller.of(spec, SandboxClients.shownOf(number));
-        this.nameServer = new NameServer(name -> hub.dispatcher.resolve(caller, name), () -> hub.reach().resolver().servers(),
-                () -> !hub.descriptors.isNearlySpent());
+        this.caller = spec.caller().apply(SandboxClients.shownOf(number));
+        this.nameServer = new NameServer(
+                name -> build ? hub.reach().resolveOther(caller, name) : hub.dispatcher.resolve(caller, name),
+                () -> hub.reach().resolver().servers(), () -> !hub.descriptors.isNearlySpent());
     }
 
     /** The destinations for which the node takes its connections. */
@@ -61,7 +64,9 @@ final class SandboxLink implements NetworkNamespace {
     /** Replaces them. It blocks, and is for one thread at a time. */
     void setServed(Set<InetSocketAddress> destinations) throws IOException {
         List<String> changes = RouteScripts.steer(onLoopback(served), onLoopback(destinations));
-        served = destinations;
+        // The name of a mirror may get other addresses during a download.
+        served = !build ? destinations : Stream.concat(destinations.stream(),
+                served.stream().filter(earlier -> !earlier.getAddress().isLoopbackAddress())).collect(Collectors.toSet());
         if (!changes.isEmpty()) {
             namespace.sysctl(RouteScripts.reserve(onLoopback(destinations)));
             namespace.ip(changes);

@@ -173,6 +173,20 @@ class HubTest {
     }
 
     @Test
+    void aBuildReachesItsMirrorButNoRoleOfItsProject() throws Exception {
+        String redis = addressOf(open("a"), "redis") + ":6379";
+        SandboxLink build = hub.open(LinkSpec.ofBuild(new Tenancy("a", "", true, true), InstanceKey.parse("of-a/build/0"),
+                Set.of(HostPort.parse(serviceAddress))), this::reach);
+
+        Process client = run(build, "perl", "-e", CLIENT, serviceAddress, "0");
+        try (Socket accepted = service.accept()) {
+            accepted.getOutputStream().write('!');
+        }
+        assertEquals("!", output(client));
+        assertFalse(call(build, redis).contains("reaches"));
+    }
+
+    @Test
     void anImageKeepsItsWebPortEvenIfAServiceHasThatNumber() throws Exception {
         SandboxLink link = openImage();
         listen(link, "0.0.0.0:" + service.getLocalPort(), "0.0.0.0:80", "127.0.0.1:2019");
@@ -222,9 +236,9 @@ class HubTest {
     private SandboxLink open(String project, HostPort... services) throws IOException {
         RoleOptions options =
                 RoleOptions.NONE.withNetwork(new NetworkOptions(Map.of("ssh", DECLARED_PORT), List.of(), false, List.of()));
-        return hub.open(new InstanceSpec(InstanceKey.parse("of-" + project + "/web/0"), 1, "", RoleKind.WEB, "",
+        return hub.open(LinkSpec.of(new InstanceSpec(InstanceKey.parse("of-" + project + "/web/0"), 1, "", RoleKind.WEB, "",
                 Isolation.PROCESS, Map.of(), 1, 1, options).withTenancy(new Tenancy(project, "", true, true)),
-                Set.of(services), this::reach);
+                Set.of(services)), this::reach);
     }
 
     private SandboxLink openImage() throws IOException {
@@ -232,7 +246,7 @@ class HubTest {
                 ImageHealth.OF_IMAGE, Map.of(), true, List.of(), List.of());
         InstanceSpec spec = new InstanceSpec(InstanceKey.parse("of-a/web/0"), 1, "", RoleKind.WEB, "", Isolation.PROCESS,
                 Map.of(), 1, 1, RoleOptions.NONE.withImage(image)).withTenancy(new Tenancy("a", "", false));
-        SandboxLink link = hub.open(spec, Set.of(HostPort.parse(serviceAddress)), this::reach);
+        SandboxLink link = hub.open(LinkSpec.of(spec, Set.of(HostPort.parse(serviceAddress))), this::reach);
         link.serve(INSTANCE_PORT);
         return link;
     }

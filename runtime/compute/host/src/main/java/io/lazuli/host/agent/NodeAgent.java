@@ -152,6 +152,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private final VolumeHolds volumeHolds;
     private final ProgramVolumes programVolumes;
     private final NodeResources nodeResources;
+    private final HostParts parts;
     private final ReportSubscribers subscribers;
     private final RunningInstances instances;
     private final Workload workload = new Workload();
@@ -207,6 +208,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 new RoleHostNames(context.getSystem().settings().config()),
                 new ProgramFiles(packages.trees(), settings.overlays(), disk.writes()), nodeResources, programVolumes,
                 new SessionRegistry());
+        this.parts = new HostParts(
+                sandboxes, networks, containers, nodeResources, settings.environment(), projectResources, programVolumes, disk);
         this.programFinder = new ProgramFinder(node, packages, sandboxes, settings.environment(), blocking);
         this.roleHosts = new RoleHosts(context,
                 new RoleHost.Surroundings(
@@ -277,6 +280,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             }
             case ProgramSearch.Request request -> programFinder.answer(request);
             case Sessions.Get get -> get.replyTo().tell(instanceSurroundings.sessions().with(get.calls()));
+            case HostParts.Request request -> request.replyTo().tell(parts);
             case HandOver handOver -> onHandOver(handOver);
             case NodeAgentProtocol.Suspend suspend -> onSuspend(suspend);
             case Timeout timeout -> onTimeout(timeout);

@@ -43,6 +43,11 @@ public final class Containers {
         this.onChange = onChange;
     }
 
+    /** For a node that can run images. */
+    public ImageLayers layers() {
+        return layers.orElseThrow();
+    }
+
     /** As of the last {@link #check}. */
     public ImageSupport support() {
         return support;

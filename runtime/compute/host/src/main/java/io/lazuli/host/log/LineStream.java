@@ -6,14 +6,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /** Cuts what is written into lines of UTF-8; a line longer than {@link #MAX_LINE_BYTES} is cut into several. */
-final class LineStream extends OutputStream {
+public final class LineStream extends OutputStream {
 
     static final int MAX_LINE_BYTES = 16 << 10;
 
     private final Consumer<String> lines;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
-    LineStream(Consumer<String> lines) {
+    public LineStream(Consumer<String> lines) {
         this.lines = lines;
     }
 

@@ -1,7 +1,9 @@
 package io.lazuli.host.network;
 
+import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.RelayAccess;
+import io.lazuli.host.Tenancy;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.host.network.NoNetworks;
 import io.lazuli.kernel.HostPort;
@@ -41,6 +43,11 @@ public interface SandboxNetworks {
      * @param services what the code's variables name
      */
     NetworkNamespace open(InstanceSpec spec, Set<HostPort> services) throws IOException;
+
+    /** As {@link #open}, for a build. It has its project's egress and these mirrors, but no role and no service of the cloud. */
+    default NetworkNamespace openForBuild(Tenancy tenancy, InstanceKey key, Set<HostPort> mirrors) throws IOException {
+        throw new IOException("this node makes no networks for builds");
+    }
 
     /**
      * Connects to an instance for a health check. It blocks.

@@ -27,6 +27,7 @@ public final class NameFiles {
     private final Path work;
     private final Path takeovers;
     private final Path marks;
+    private final Path buildCaches;
     private final WorkDirectories waste;
 
     /** @param data the node's data directory */
@@ -36,6 +37,7 @@ public final class NameFiles {
         this.work = data.resolve("host/work");
         this.takeovers = data.resolve("host/takeovers");
         this.marks = data.resolve("host/tenures");
+        this.buildCaches = data.resolve(BuildCacheName.PARENT);
         this.waste = new WorkDirectories(data.resolve("host/instances"));
     }
 
@@ -63,6 +65,12 @@ public final class NameFiles {
                 delete(name);
                 Files.deleteIfExists(marks.resolve(name));
             }
+            // A build comes before its deployment, so its cache names its tenure itself.
+            for (Path cache : entries(buildCaches)) {
+                if (BuildCacheName.isBefore(cache, name, tenure)) {
+                    discard(name, cache);
+                }
+            }
         }
     }
 
@@ -79,7 +87,7 @@ public final class NameFiles {
     /** All that have anything here. */
     public Set<String> names() throws IOException {
         Set<String> names = new TreeSet<>();
-        for (Path directory : List.of(instanceLogs, runLogs, work, marks)) {
+        for (Path directory : List.of(instanceLogs, runLogs, work, marks, buildCaches)) {
             entries(directory).stream().map(NameFiles::nameOf).filter(InstanceKey::isName).forEach(names::add);
         }
         return names;

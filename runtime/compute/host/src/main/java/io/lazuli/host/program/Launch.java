@@ -87,7 +87,7 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
     }
 
     /** What settings may replace. */
-    private static Map<String, String> defaults(Map<String, String> inherited) {
+    static Map<String, String> defaults(Map<String, String> inherited) {
         Map<String, String> variables = new TreeMap<>(inherited);
         variables.put("PATH", searchPath(inherited));
         variables.put("JAVA_HOME", JAVA_HOME.toString());

@@ -123,6 +123,10 @@ public final class ProgramVolumes {
         return mark;
     }
 
+    void releaseMark(ProcessMark mark) {
+        MARKS_IN_USE.remove(mark);
+    }
+
     void forget(RunVolumes run, Optional<ProcessMark> mark) {
         runs.remove(run);
         mark.ifPresent(MARKS_IN_USE::remove);

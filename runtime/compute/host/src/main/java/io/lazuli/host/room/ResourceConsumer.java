@@ -45,6 +45,7 @@ public final class ResourceConsumer implements AutoCloseable {
     /** Null before the first sample. */
     private CpuMark mark;
     private Optional<String> overrun = Optional.empty();
+    private String remedy = "raise 'resources.memory', or look for a leak";
     private boolean closed;
 
     ResourceConsumer(NodeResources nodeResources, Kernel kernel, Cgroups cgroups, String name, Resources limits) {
@@ -136,9 +137,14 @@ public final class ResourceConsumer implements AutoCloseable {
         return overrun;
     }
 
+    /** Replaces the advice of {@link #overrun}, for code whose limit is not a role's. */
+    public synchronized void setRemedy(String other) {
+        remedy = other;
+    }
+
     private String atLimit(String killer) {
         return "out of memory: " + killer + " killed it at its limit of " + limits.memoryMib()
-                + " MiB; raise 'resources.memory', or look for a leak";
+                + " MiB; " + remedy;
     }
 
     /** Takes a sample, and kills all its processes if it has overrun its memory. CPU is a mean over the window at least. */

@@ -1,0 +1,2 @@
+/** Executes builds on a compute node: their files, processes, limits and caches. */
+package io.lazuli.builder.work;
