@@ -15,6 +15,8 @@ import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
@@ -30,7 +32,8 @@ import java.util.zip.ZipOutputStream;
 public final class PackedZip {
 
     /** Other rules for finding roles need another number, because a restore finds the roles of a package again. */
-    private static final String MARK = "lazuli-folder-1";
+    private static final Map<ProcfileRules, String> MARKS =
+            Map.of(ProcfileRules.PLAIN, "lazuli-folder-1", ProcfileRules.HEROKU, "lazuli-folder-2");
     /** For the first second of 1980 the JDK adds a field that depends on the time zone. */
     private static final LocalDateTime TIME = LocalDateTime.of(1980, 2, 1, 0, 0);
     /** A static site answers with ranges of these straight from the package. */
@@ -52,10 +55,19 @@ public final class PackedZip {
 
     /** Whether its modes count. In any other package all files are executable. */
     public static boolean isPacked(ZipFile zip) {
+        return MARKS.containsValue(commentOf(zip));
+    }
+
+    /** They are plain for a package that was not made of a folder. */
+    public static ProcfileRules rules(ZipFile zip) {
+        return commentOf(zip).equals(MARKS.get(ProcfileRules.HEROKU)) ? ProcfileRules.HEROKU : ProcfileRules.PLAIN;
+    }
+
+    private static String commentOf(ZipFile zip) {
         try {
-            return MARK.equals(zip.getComment());
+            return Objects.toString(zip.getComment(), "");
         } catch (IllegalArgumentException commentIsNoUtf8) {
-            return false;
+            return "";
         }
     }
 
@@ -76,10 +88,15 @@ public final class PackedZip {
     }
 
     static void write(Tree tree, Path file) throws IOException, PackingException {
+        write(tree, file, ProcfileRules.PLAIN);
+    }
+
+    /** @param file exists already */
+    public static void write(Tree tree, Path file, ProcfileRules rules) throws IOException, PackingException {
         PackedZip zip = new PackedZip(FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING));
         try (ZipOutputStream out = zip.out) {
             out.setLevel(Deflater.BEST_SPEED);
-            out.setComment(MARK);
+            out.setComment(MARKS.get(rules));
             tree.walk(zip::add);
         }
         checkSize(Files.size(file));

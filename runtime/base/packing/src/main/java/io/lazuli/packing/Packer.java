@@ -32,18 +32,24 @@ public final class Packer {
 
     /** @param scratch a directory for the package; nothing is left in it after a failure */
     public static Packed pack(Path source, Path scratch) throws IOException, PackingException {
+        return pack(source, scratch, ProcfileRules.PLAIN);
+    }
+
+    /** The rules do not apply to a jar or WAR. A folder that was packed with Heroku's keeps them. */
+    public static Packed pack(Path source, Path scratch, ProcfileRules rules) throws IOException, PackingException {
         try {
             boolean folder = Files.isDirectory(source);
             if (!folder) {
                 PackedZip.checkSize(Files.size(source));
             }
             if (folder || TarReader.isTar(source)) {
-                return make(scratch, packer -> folder ? packer.pack(DiskFolder.of(source)) : packer.packTar(source));
+                return make(scratch,
+                        packer -> folder ? packer.pack(DiskFolder.of(source), rules) : packer.packTar(source, rules));
             }
             try (ZipFile zip = ZipReader.open(source).orElse(null)) {
                 Optional<String> kind = zip == null ? Optional.empty() : JavaArchive.kind(zip);
                 return zip == null || kind.isPresent() ? new Packed(source, false, false, kind, List.of(), false)
-                        : make(scratch, packer -> packer.packZip(zip, source));
+                        : make(scratch, packer -> packer.packZip(zip, source, rules));
             }
         } catch (ZipException | EOFException e) {
             throw damaged(e);
@@ -74,7 +80,7 @@ public final class Packer {
         try (ZipFile zip = ZipReader.open(packageFile).orElseThrow(() -> new PackingException("this is no package"))) {
             Tree tree = new ZipReader(zip).read(packageFile);
             if (PackedZip.isPacked(zip)) {
-                return Optional.of(RoleFinder.find(tree).serviceConf());
+                return Optional.of(RoleFinder.find(tree, PackedZip.rules(zip)).serviceConf());
             }
             Optional<String> path = RoleFinder.SERVICE_CONFS.stream().filter(conf -> tree.file(conf).isPresent()).findFirst();
             return path.isPresent() ? tree.text(path.get()) : Optional.empty();
@@ -103,17 +109,17 @@ public final class Packer {
         }
     }
 
-    private Packed packZip(ZipFile zip, Path file) throws IOException, PackingException {
+    private Packed packZip(ZipFile zip, Path file, ProcfileRules rules) throws IOException, PackingException {
         ZipReader reader = new ZipReader(zip);
         Item.Folder top = unwrapped(reader.read(file).top());
         reader.guessedName().ifPresent(name -> notes.add("The zip file does not tell the encoding of names such as '" + name
                 + "'. If that name is wrong, deploy the folder or a tar.gz of it."));
-        return pack(top);
+        return pack(top, rules == ProcfileRules.PLAIN ? PackedZip.rules(zip) : rules);
     }
 
-    private Packed packTar(Path file) throws IOException, PackingException {
+    private Packed packTar(Path file, ProcfileRules rules) throws IOException, PackingException {
         try (FileChannel spool = spool(result.getParent())) {
-            return pack(unwrapped(TarReader.read(file, spool).top()));
+            return pack(unwrapped(TarReader.read(file, spool).top()), rules);
         }
     }
 
@@ -131,7 +137,7 @@ public final class Packer {
         return top;
     }
 
-    private Packed pack(Item.Folder top) throws IOException, PackingException {
+    private Packed pack(Item.Folder top, ProcfileRules rules) throws IOException, PackingException {
         Selection selection = Selection.of(top, any -> true);
         Tree tree = selection.tree();
         Optional<Packed> built = builtPackage(tree);
@@ -139,8 +145,8 @@ public final class Packer {
             return built.get();
         }
         TreeCheck.check(tree);
-        FoundRoles roles = RoleFinder.find(tree);
-        PackedZip.write(tree, result);
+        FoundRoles roles = RoleFinder.find(tree, rules);
+        PackedZip.write(tree, result, rules);
         selection.note().ifPresent(notes::add);
         return new Packed(result, true, true, Optional.of(roles.summary()), notes, selection.leftOutEnv());
     }

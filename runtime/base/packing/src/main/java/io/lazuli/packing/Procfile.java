@@ -18,9 +18,10 @@ final class Procfile {
 
     private Procfile() {}
 
-    static FoundRoles roles(String text) throws PackingException {
+    static FoundRoles roles(String text, ProcfileRules rules) throws PackingException {
         StringBuilder conf = new StringBuilder();
-        StringJoiner summary = new StringJoiner(", ", "a " + NAME + ": ", "");
+        StringJoiner summary = new StringJoiner(", ",
+                "a " + NAME + (rules == ProcfileRules.HEROKU ? " with Heroku's rules: " : ": "), "");
         commands(text).forEach((role, command) -> {
             String kind = switch (role) {
                 case WEB -> "web";
@@ -29,7 +30,9 @@ final class Procfile {
             };
             // As much as a role gets whose command is java itself.
             String memory = command.startsWith("java ") ? ", memory = 512 MiB" : "";
-            conf.append("roles.\"" + role + "\" { kind = " + kind + ", " + ShellLine.key(command) + memory + " }\n");
+            String count = rules == ProcfileRules.HEROKU && kind.equals("worker") ? ", instances = 0" : "";
+            conf.append("roles.\"" + role + "\" { kind = " + kind + ", " + ShellLine.key(command, rules) + memory + count
+                    + " }\n");
             if (role.equals(RELEASE)) {
                 conf.append("before-update = [" + RELEASE + "]\n");
             }

@@ -1,9 +1,10 @@
 package io.lazuli.packing;
 
-/** What the Procfile of a package means. The package carries this choice. */
+/** What the Procfile and the profile scripts of a folder mean. Its package carries the choice. */
 public enum ProcfileRules {
-    /** Each line starts by itself, in {@code sh}. */
+
+    /** Every line runs in {@code sh}, and starts with one instance. */
     PLAIN,
-    /** Only {@code web} starts by itself. Programs get {@code DYNO} and the variables of the folder's profile. */
+    /** Only {@code web} starts by itself, and all programs start through the {@link ProfileWrapper}. */
     HEROKU
 }

@@ -28,12 +28,20 @@ public final class RoleFinder {
 
     /** Of a folder that was packed. Of one with a built jar, that jar has become the package. */
     public static FoundRoles find(Tree tree) throws IOException, PackingException {
-        Optional<FoundRoles> declared = declared(tree);
+        return find(tree, ProcfileRules.PLAIN);
+    }
+
+    public static FoundRoles find(Tree tree, ProcfileRules rules) throws IOException, PackingException {
+        Optional<FoundRoles> declared = declared(tree, rules);
         return declared.isPresent() ? declared.get() : site(tree);
     }
 
     /** What goes before a built jar. */
     static Optional<FoundRoles> declared(Tree tree) throws IOException, PackingException {
+        return declared(tree, ProcfileRules.PLAIN);
+    }
+
+    private static Optional<FoundRoles> declared(Tree tree, ProcfileRules rules) throws IOException, PackingException {
         for (String path : SERVICE_CONFS) {
             Optional<String> text = tree.text(path);
             if (text.isPresent()) {
@@ -43,7 +51,7 @@ public final class RoleFinder {
         Optional<String> procfile = tree.list("").stream()
                 .filter(name -> name.equalsIgnoreCase(Procfile.NAME) && tree.file(name).isPresent()).findFirst();
         if (procfile.isPresent()) {
-            return Optional.of(Procfile.roles(tree.text(procfile.get()).orElseThrow()));
+            return Optional.of(Procfile.roles(tree.text(procfile.get()).orElseThrow(), rules));
         }
         Optional<NodeProject> node = NodeProject.of(tree);
         Optional<FoundRoles> started = node.isPresent() ? node.get().roles() : Optional.empty();

@@ -203,7 +203,7 @@ class PackerTest {
 
     private static void assertProcfileIsWhole(Path file) throws Exception {
         try (ZipFile zip = new ZipFile(file.toFile())) {
-            assertEquals(Procfile.roles("web: bin/run"), RoleFinder.find(PackedZip.read(zip, file)));
+            assertEquals(Procfile.roles("web: bin/run", ProcfileRules.PLAIN), RoleFinder.find(PackedZip.read(zip, file)));
         }
     }
 

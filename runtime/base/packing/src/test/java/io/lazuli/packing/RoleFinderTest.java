@@ -50,7 +50,7 @@ class RoleFinderTest {
         List<String> parts = List.of("\"", "'", "\\", "$", "${a}", "#", "//", ":", " ", "\t", "}", "]", "ü", "😀", "\"\"\"");
         for (int i = 0; i < 300; i++) {
             String line = random.ints(8, 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining("", "a", "z"));
-            Config conf = ConfigFactory.parseString(Procfile.roles("web: " + line).serviceConf()).resolve();
+            Config conf = ConfigFactory.parseString(Procfile.roles("web: " + line, ProcfileRules.PLAIN).serviceConf()).resolve();
             assertEquals(Optional.of(line), ShellLine.of(conf.getStringList("roles.web.command")));
         }
     }

@@ -65,11 +65,23 @@ public final class ConfigApi {
      * @param secrets each {@code role.key=name of a secret}
      * @param keys each {@code role.key=value}, with one of {@link #KEYS}; {@code unset=role.keys.key} takes one back.
      *     The key of all roles is {@code *.databases}
+     * @param build is ignored by a node without builds, as is the next
+     * @param fromBuild of a deploy: the number of the build whose result it is
      */
     public record Settings(
-            List<String> settings, List<String> secrets, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keys) {
+            List<String> settings, List<String> secrets, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keys,
+            @Omittable BuildConfigChange build, @Omittable Integer fromBuild) {
 
         public static final Settings NONE = new Settings(List.of(), List.of(), List.of());
+
+        public Settings(List<String> settings, List<String> secrets, List<String> keys) {
+            this(settings, secrets, keys, null, null);
+        }
+
+        /** Both may be null. */
+        public Settings withBuild(BuildConfigChange change, Integer number) {
+            return new Settings(settings, secrets, keys, BuildConfigChange.NONE.equals(change) ? null : change, number);
+        }
 
         @Override
         public String toString() {
@@ -115,10 +127,11 @@ public final class ConfigApi {
      * @param keys of {@code service.conf} that are set by hand, by role and then by key; absent if there are none
      * @param volumes by role; absent if there are none
      * @param images likewise
+     * @param build absent if the deployment remembers nothing
      */
     public record Config(int version, List<Setting> settings, @Omittable Map<String, Map<String, String>> keys,
             @Omittable Map<String, List<Deployment.DeclaredVolume>> volumes,
-            @Omittable Map<String, Deployment.Image> images) {}
+            @Omittable Map<String, Deployment.Image> images, @Omittable BuildConfig build) {}
 
     /**
      * @param source {@code package}, {@code deployment} or {@code role}; each overrides those before it

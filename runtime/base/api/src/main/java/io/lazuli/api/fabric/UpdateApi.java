@@ -115,8 +115,11 @@ public final class UpdateApi {
     /**
      * @param overridden the keys only: their values may be secrets
      * @param images by role; absent if there are none, or if its package is gone
+     * @param build the number of the build that has made its package, if one has
+     * @param commit of that build's source, if it is known
      */
     public record Version(
             int version, String cause, String packageDigest, long atMillis, String outcome, String error,
-            List<String> overridden, @Omittable Map<String, Deployment.Image> images) {}
+            List<String> overridden, @Omittable Map<String, Deployment.Image> images, @Omittable Integer build,
+            @Omittable String commit) {}
 }

@@ -12,6 +12,7 @@ import io.lazuli.host.packages.RoleQuantities;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.FileDigest;
+import io.lazuli.packing.ProcfileRules;
 import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.store.RowStore;
 import java.io.IOException;
@@ -133,6 +134,10 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
         }
         if (formatLevel.getAsInt() < FormatLevel.IMAGES && RoleQuantities.hasImageKeys(description.serviceConf())) {
             require(FormatLevel.IMAGES, "images and the keys depends-on and starts-after");
+        }
+        if (formatLevel.getAsInt() < FormatLevel.BUILDS
+                && (RolePackage.rulesOf(jar) == ProcfileRules.HEROKU || RoleQuantities.hasBuildKey(description.serviceConf()))) {
+            require(FormatLevel.BUILDS, "Heroku's rules and the key build");
         }
         if (formatLevel.getAsInt() >= FormatLevel.UPDATES) {
             blobs.write(digest, jar, description);

@@ -149,7 +149,7 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
             return new ConfigApi.Setting(setting.role(), setting.key(), ApiJson.word(setting.source()),
                     hidden || secret != null ? null : setting.value(), hidden, secret);
         }).toList(), config.keys().isEmpty() ? null : config.keys(), volumes.isEmpty() ? null : volumes,
-                images(config.images()));
+                images(config.images()), null);
     }
 
     /** Null if there are none. */
@@ -183,7 +183,7 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
         return new UpdateApi.Version(
                 entry.version(), cause, entry.packageDigest(),
                 entry.atMillis(), ApiJson.word(outcome), Masking.text(entry.error(), entry.overrides()),
-                entry.overrides().values().keySet().stream().sorted().toList(), images(images));
+                entry.overrides().values().keySet().stream().sorted().toList(), images(images), null, null);
     }
 
     static Answer<Accepted> answer(UpdateService.Accepted accepted) {

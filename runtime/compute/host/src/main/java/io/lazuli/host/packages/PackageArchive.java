@@ -6,6 +6,7 @@ import io.lazuli.packing.JavaArchive;
 import io.lazuli.packing.PackedZip;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.PackingLimits;
+import io.lazuli.packing.ProcfileRules;
 import io.lazuli.packing.Tree;
 import io.lazuli.packing.ZipModes;
 import java.io.IOException;
@@ -171,6 +172,10 @@ final class PackageArchive implements AutoCloseable {
         if (unsafe) {
             throw new InvalidPackageException(Code.UNSAFE_ENTRY, "the package has an entry whose path leads out of it: '" + name + "'");
         }
+    }
+
+    ProcfileRules rules() {
+        return PackedZip.rules(zip);
     }
 
     @Override

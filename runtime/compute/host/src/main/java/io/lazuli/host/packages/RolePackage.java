@@ -10,6 +10,7 @@ import io.lazuli.packing.JavaArchive;
 import io.lazuli.packing.NodeProject;
 import io.lazuli.packing.PackedZip;
 import io.lazuli.packing.PackingException;
+import io.lazuli.packing.ProcfileRules;
 import io.lazuli.packing.RoleFinder;
 import io.lazuli.packing.Tree;
 import io.lazuli.packing.image.ImageLock;
@@ -121,6 +122,12 @@ public final class RolePackage {
         }
     }
 
+    public static ProcfileRules rulesOf(Path jar) throws IOException {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            return PackedZip.rules(zip);
+        }
+    }
+
     /** Of a package that {@link #read} has accepted. Reads only the list of entries and a few of them. */
     public static PackageDescription describe(Path jar) throws IOException, InvalidPackageException {
         try (PackageArchive archive = PackageArchive.open(jar)) {
@@ -137,7 +144,8 @@ public final class RolePackage {
         boolean executable = archive.mainClass().isPresent() && offered.isEmpty();
         boolean war = !executable && offered.isEmpty() && archive.isWar();
         return new PackageDescription(
-                folder.isPresent() ? RoleFinder.find(folder.get()).serviceConf() : serviceConf(archive, executable),
+                folder.isPresent() ? RoleFinder.find(folder.get(), archive.rules()).serviceConf()
+                        : serviceConf(archive, executable),
                 offered.size() == 1 ? Optional.of(offered.getFirst()) : Optional.empty(), executable, war);
     }
 

@@ -100,6 +100,10 @@ public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
         return root.containsKey(ImageLock.KEY) || root.containsKey(MountedFiles.DIGESTS) || hasKey(serviceConf, ImageConf::isKey);
     }
 
+    public static boolean hasBuildKey(String serviceConf) {
+        return ServiceConfText.parse(serviceConf, ServiceConf.PATH).containsKey(ServiceConf.BUILD);
+    }
+
     private static boolean hasKey(String serviceConf, Predicate<String> wanted) {
         Config config = ConfigFile.parse(serviceConf, ConfigParseOptions.defaults()).resolve(ConfigResolveOptions.noSystem());
         return config.getObject("roles").keySet().stream().flatMap(role -> config.getObject("roles." + role).keySet().stream())

@@ -39,6 +39,8 @@ import java.util.stream.Stream;
 final class ServiceConf {
 
     static final String PATH = "META-INF/lazuli/service.conf";
+    /** The command that builds the folder. A package that has it runs as any other. */
+    static final String BUILD = "build";
     static final String NAME_REGEX = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
 
     /** Stored with each deployment of a static site. */
@@ -130,7 +132,10 @@ final class ServiceConf {
     private static PackageManifest manifest(ConfigObject root, DefaultCode defaultCode, Map<String, String> bindings)
             throws InvalidPackageException {
         refuseUnknownKeys(root.withoutKey(ImageLock.KEY).withoutKey(MountedFiles.DIGESTS),
-                Set.of("name", "roles", JobConf.BEFORE_UPDATE, DatabaseConf.KEY), "at its top");
+                Set.of("name", "roles", BUILD, JobConf.BEFORE_UPDATE, DatabaseConf.KEY), "at its top");
+        if (root.containsKey(BUILD) && root.get(BUILD).valueType() != ConfigValueType.STRING) {
+            throw invalid("'build' must be one line for a shell, as in build = \"make\"");
+        }
         ConfigValue roles = root.get("roles");
         if (roles != null && roles.valueType() != ConfigValueType.OBJECT) {
             throw invalid("'roles' must be an object with one object per role");
@@ -196,6 +201,9 @@ final class ServiceConf {
         }
         if (object.containsKey(DatabaseConf.KEY)) {
             throw invalid("'databases' belongs at the top, beside 'roles', and applies to all roles");
+        }
+        if (object.containsKey(BUILD)) {
+            throw invalid("'build' belongs at the top, beside 'roles', and builds the whole folder");
         }
         refuseUnknownKeys(object, ROLE_KEYS, "in role '" + name + "'");
         for (String block : new TreeSet<>(SizingConf.BLOCKS.keySet())) {

@@ -57,6 +57,11 @@ final class Executables {
         return path;
     }
 
+    /** Leaves the search of the {@code PATH} to a shell, whose profile may change it. */
+    static String forShell(String program, RunFiles files) {
+        return program.contains("/") ? program : search(program, files::find, ".").orElse(program);
+    }
+
     /** Whether the machine has a program. @param program a name or an absolute path */
     static boolean exists(String program, String searchPath, Predicate<Path> visible) {
         Stream<String> paths = program.startsWith("/") ? Stream.of(program)

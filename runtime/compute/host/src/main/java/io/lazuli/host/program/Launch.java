@@ -10,6 +10,7 @@ import io.lazuli.host.packages.JavaOptions;
 import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.host.packages.ProgramVariables;
 import io.lazuli.net.client.TrustFiles;
+import io.lazuli.packing.ProfileWrapper;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * What a program is started with. Touches no files.
@@ -31,6 +33,7 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
     static final String JAVA_TEMPORARY_DIRECTORY = ".tmp";
     static final String DEFAULT_PATH = "/usr/local/bin:/usr/bin:/bin";
 
+    private static final String BASH = "/bin/bash";
     private static final Path JAVA_HOME = Path.of(System.getProperty("java.home"));
     private static final String UTF_8_LOCALE = System.getProperty("os.name").startsWith("Mac") ? "en_US.UTF-8" : "C.UTF-8";
     private static final String SECRET_OPTIONS = "@/dev/fd/3";
@@ -79,6 +82,15 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
         Map<String, String> variables = new TreeMap<>(environment);
         variables.merge("PATH", directory.toString(), (path, added) -> first ? added + ":" + path : path + ":" + added);
         return new Launch(program, arguments, variables, secretOptions);
+    }
+
+    /** The same through the {@link ProfileWrapper}. */
+    Launch afterProfile(String executable, Predicate<Path> visible) {
+        List<String> words = new ArrayList<>(
+                Executables.exists(BASH, "", visible) ? ProfileWrapper.wordsFor(BASH) : ProfileWrapper.WORDS);
+        words.add(executable);
+        words.addAll(arguments);
+        return new Launch(words.getFirst(), words.subList(1, words.size()), environment, secretOptions);
     }
 
     /** The {@code PATH} of a program that has no setting of that name. */

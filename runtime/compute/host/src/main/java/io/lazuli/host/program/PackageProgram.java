@@ -8,10 +8,12 @@ import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.JavaOptions;
 import io.lazuli.host.packages.ProgramCommand;
+import io.lazuli.host.packages.RolePackage;
 import io.lazuli.host.packages.ServletContainer;
 import io.lazuli.host.room.ResourceConsumer;
 import io.lazuli.host.sandbox.Sandbox;
 import io.lazuli.host.unsaved.WriteWatch;
+import io.lazuli.packing.ProcfileRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Starts a role's command among the files of its package, in a {@link ProcessGroup}. */
 final class PackageProgram implements Program {
@@ -101,8 +104,11 @@ final class PackageProgram implements Program {
         // A deploy cannot read secrets, and so has not warned of these.
         JavaOptions.warnings(code.key().role(), code.options(), code.memoryMib(), code.grant().secrets())
                 .forEach(warning -> log.write("WARNING", warning));
-        String executable = Executables.locate(launch.program(), files, launch.environment().get("PATH"),
-                file -> sandbox.isEmpty() || files.has(file) || sandbox.get().shows(file));
+        Predicate<Path> visible = file -> sandbox.isEmpty() || files.has(file) || sandbox.get().shows(file);
+        if (files.folder() && RolePackage.rulesOf(code.jars().jar()) == ProcfileRules.HEROKU) {
+            launch = launch.afterProfile(Executables.forShell(launch.program(), files), visible);
+        }
+        String executable = Executables.locate(launch.program(), files, launch.environment().get("PATH"), visible);
         return launch.script(executable, !code.grant().secretValues().isEmpty());
     }
 
