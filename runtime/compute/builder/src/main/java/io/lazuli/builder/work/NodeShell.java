@@ -63,6 +63,8 @@ final class NodeShell {
                 furnish(sandbox.get(), temporary, network);
             } else {
                 environment.put("TMPDIR", BuildDirectories.shortPathTo(temporary).toString());
+                // The node's data directory may be in a repository, whose hooks an install script would change.
+                environment.put("GIT_CEILING_DIRECTORIES", directories.source().getParent().toString());
             }
             Path home = Files.createDirectory(directories.scratch().resolve("home"));
             environment.put("HOME", show(sandbox, "home", home).toString());
