@@ -148,6 +148,9 @@ public final class Packer {
         FoundRoles roles = RoleFinder.find(tree, rules);
         PackedZip.write(tree, result, rules);
         selection.note().ifPresent(notes::add);
+        if (rules == ProcfileRules.PLAIN && roles.origin().equals(Procfile.NAME)) {
+            notes.add(Procfile.PLAIN_NOTE);
+        }
         return new Packed(result, true, true, Optional.of(roles.summary()), notes, selection.leftOutEnv());
     }
 

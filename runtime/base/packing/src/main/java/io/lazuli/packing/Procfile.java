@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 final class Procfile {
 
     static final String NAME = "Procfile";
+    static final String PLAIN_NOTE = "All lines of the Procfile start, in sh. With 'lazuli deploy --heroku' only web does,"
+            + " and lines get bash, .profile and DYNO.";
 
     private static final Pattern LINE = Pattern.compile("([A-Za-z0-9_-]+)[ \t]*:(.*)", Pattern.DOTALL);
     private static final String WEB = "web";

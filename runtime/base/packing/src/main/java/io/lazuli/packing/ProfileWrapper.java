@@ -51,6 +51,10 @@ public final class ProfileWrapper {
 
     private ProfileWrapper() {}
 
+    public static boolean hasScripts(Tree folder) {
+        return folder.file(PROFILE).isPresent() || folder.list(PROFILE_FOLDER).stream().anyMatch(name -> name.endsWith(".sh"));
+    }
+
     /** In the place of {@link #WORDS} where the path of bash is known. Unlike dash, it passes on names such as {@code a.b}. */
     public static List<String> wordsFor(String bash) {
         return List.of(bash, "--norc", "-c", SCRIPT, "bash");

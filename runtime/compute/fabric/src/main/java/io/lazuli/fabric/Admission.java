@@ -56,7 +56,9 @@ record Admission(DeploymentRequest request, DeploymentPreconditions terms, Optio
             FabricSettings settings, Optional<String> claim, Set<String> cloudNames) {
         DeploymentRequest request = upToDate(asked, projects);
         boolean creates = ProjectAssignment.creates(state, request);
-        checkProject(state, request, requester, creates);
+        boolean deploys = request instanceof DeploymentRequest.StartUpdate start
+                && (start.cause() == Cause.DEPLOY || start.cause() == Cause.STAGE);
+        checkProject(state, requester, creates, deploys);
         DeploymentPreconditions terms = DeploymentPreconditions.within(requester.admittedIn())
                 .at(state.revision(), creates ? projects.getOpen(requester.project()).tenancy() : state.tenancy());
         ProjectAssignment.Outcome outcome = ProjectAssignment.decide(state, request, terms, settings.maxInstancesPerRole(), 0);
@@ -135,7 +137,7 @@ record Admission(DeploymentRequest request, DeploymentPreconditions terms, Optio
     }
 
     /** A deploy that names a project must not update another project's deployment, nor create one where it has no grant. */
-    private static void checkProject(DeploymentState state, DeploymentRequest request, Requester requester, boolean creates) {
+    static void checkProject(DeploymentState state, Requester requester, boolean creates, boolean deploys) {
         String name = state.name();
         String wanted = requester.project();
         String owner = state.tenure().project().orElse(wanted);
@@ -145,8 +147,6 @@ record Admission(DeploymentRequest request, DeploymentPreconditions terms, Optio
         if (creates && !requester.caller().may(Permission.OPERATE, Resource.deployment(name), wanted)) {
             throw new FabricException(FabricErrorCode.FORBIDDEN, "this needs the role operator in project '" + wanted + "'");
         }
-        boolean deploys = request instanceof DeploymentRequest.StartUpdate start
-                && (start.cause() == Cause.DEPLOY || start.cause() == Cause.STAGE);
         if (deploys && requester.named().isPresent() && !owner.equals(wanted)) {
             throw new FabricException(FabricErrorCode.OTHER_PROJECT, "deployment '" + name + "' belongs to project '" + owner
                     + "', not to '" + wanted + "'; deploy with --project " + owner + ", or choose another --name");

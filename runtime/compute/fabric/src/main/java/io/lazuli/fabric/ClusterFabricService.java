@@ -5,6 +5,7 @@ import static io.lazuli.fabric.FabricActors.answering;
 import io.lazuli.api.Caller;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Resource;
+import io.lazuli.fabric.api.BuildChange;
 import io.lazuli.fabric.api.DeclaredVolumes;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricErrorCode;
@@ -190,7 +191,8 @@ final class ClusterFabricService implements FabricService {
                 .thenCompose(checked -> updates.admitImages(DeploymentState.absent(name), checked))
                 .thenCompose(checked -> databases.bind(DeploymentState.absent(name), HistoryEntry.Cause.DEPLOY, checked, false))
                 .thenApply(DatabaseBinder.Bound::pinned)
-                .thenCompose(checked -> actors.create(name, checked, UUID.randomUUID().toString(), () -> store(name, checked, jar))
+                .thenCompose(checked -> actors.create(name, checked, UUID.randomUUID().toString(), BuildChange.NONE,
+                                () -> store(name, checked, jar))
                         .thenCompose(state -> updates.noteImages(checked, state)))
                 .thenApply(DeploymentInfos::withNothingReady));
     }

@@ -2,6 +2,7 @@ package io.lazuli.fabric;
 
 import static io.lazuli.fabric.FabricActors.answering;
 
+import io.lazuli.fabric.api.BuildChange;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.RestoreService;
@@ -53,7 +54,8 @@ record ClusterRestoreService(FabricActors actors, FabricSettings settings, Packa
                 .thenCompose(level -> prepare(name, saved)).thenCompose(databases::pinExisting)
                 .thenCompose(checked -> register(name, checked).thenCompose(registered -> history(saved, checked))
                         .thenCompose(history -> actors.change(name, new DeploymentRequest.Restore(
-                                requestId, checked.roles(), saved.createdAtMillis(), history, saved.missingSettings()))))
+                                requestId, checked.roles(), saved.createdAtMillis(), history, saved.missingSettings(),
+                                BuildChange.of(saved.buildOptions().asEdit())))))
                 .thenApply(state -> null));
     }
 
@@ -62,7 +64,9 @@ record ClusterRestoreService(FabricActors actors, FabricSettings settings, Packa
         return packages.keep(digest).thenCompose(kept -> packages.manifest(digest, saved.current().overrides().keys()))
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(DeployablePackage.unreadable(failure)))
                 .thenApply(manifest -> SavedDeployments.current(name, saved, manifest, settings))
-                .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature()).thenApply(level -> checked));
+                .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature()).thenApply(level -> checked))
+                .thenCompose(checked -> !saved.usesBuilds() ? CompletableFuture.completedStage(checked)
+                        : actors.reached(FormatLevel.BUILDS, DeploymentBuilds.FEATURE).thenApply(level -> checked));
     }
 
     private CompletionStage<ControllerReply.Registered> register(String name, DeployablePackage checked) {

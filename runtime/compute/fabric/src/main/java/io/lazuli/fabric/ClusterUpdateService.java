@@ -4,11 +4,12 @@ import static io.lazuli.fabric.FabricActors.answering;
 
 import io.lazuli.api.Permission;
 import io.lazuli.api.fabric.ConfigApi;
+import io.lazuli.fabric.api.BuildChange;
+import io.lazuli.fabric.api.BuildInputs;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
-import io.lazuli.fabric.api.FabricService.InstancePhase;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.HistoryEntry.Cause;
@@ -22,17 +23,15 @@ import io.lazuli.fabric.api.UpdateService.Change;
 import io.lazuli.fabric.api.UpdateService.CurrentRole;
 import io.lazuli.fabric.api.UpdateService.Difference;
 import io.lazuli.fabric.api.UpdateService.IfExists;
-import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.ControllerReply;
+import io.lazuli.fabric.deployment.BuildLedger;
 import io.lazuli.fabric.deployment.CallableRoles;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
-import io.lazuli.fabric.deployment.DesiredCopy;
 import io.lazuli.fabric.deployment.ReplacedPrograms;
 import io.lazuli.fabric.deployment.RoleSpec;
-import io.lazuli.fabric.deployment.Update;
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.fabric.deployment.WebRoles;
@@ -54,7 +53,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -76,6 +74,7 @@ final class ClusterUpdateService implements UpdateService {
     private final JobService jobs;
     private final ImageAccess images;
     private final VolumeChecks volumes;
+    private final DeploymentBuilds builds;
 
     ClusterUpdateService(FabricActors actors, FabricSettings settings, PackageSource packages, SecretValues secrets,
             DatabaseBinder databases, JobService jobs, ImageAccess images) {
@@ -83,6 +82,7 @@ final class ClusterUpdateService implements UpdateService {
         this.databases = databases;
         this.jobs = jobs;
         this.volumes = new VolumeChecks(actors);
+        this.builds = new DeploymentBuilds(actors, secrets);
         this.secrets = secrets;
         this.actors = actors;
         this.settings = settings;
@@ -92,7 +92,7 @@ final class ClusterUpdateService implements UpdateService {
     @Override
     public CompletionStage<Accepted> deploy(String name, String packageDigest, IfExists ifExists, Change change) {
         if (ifExists == IfExists.STAGE) {
-            return once(name, change, state -> start(state, Cause.STAGE, packageDigest, current -> current, change));
+            return once(name, change, state -> update(state, Cause.STAGE, packageDigest, change));
         }
         return answering(name, () -> actors.askDeployment(actors.deadlineNanos(), name, new DeploymentRequest.Get())
                 .thenCompose(found -> {
@@ -104,8 +104,8 @@ final class ClusterUpdateService implements UpdateService {
                                 FabricErrorCode.DEPLOYMENT_ALREADY_EXISTS, DeploymentState.textOfExisting(name));
                     }
                     return found.phase() == Phase.ACTIVE
-                            ? once(name, change, state -> start(state, Cause.DEPLOY, packageDigest, current -> current, change))
-                            : create(name, packageDigest, change)
+                            ? once(name, change, state -> update(state, Cause.DEPLOY, packageDigest, change))
+                            : builds.check(found, change).thenCompose(passed -> create(name, packageDigest, change))
                                     .exceptionallyCompose(failure -> unlessCreatedMeanwhile(name, change, failure));
                 }));
     }
@@ -126,7 +126,8 @@ final class ClusterUpdateService implements UpdateService {
         return prepare(absent, Cause.DEPLOY, digest, Overrides.NONE, change).thenCompose(checked -> admitImages(absent, checked))
                 .thenCompose(checked -> preflight(absent, Cause.DEPLOY, checked, change)
                         .thenCompose(warnings -> databases.bind(absent, Cause.DEPLOY, checked, change.createDatabases())
-                                .thenCompose(bound -> actors.create(name, bound.pinned(), change.requestId(), () -> keep(digest))
+                                .thenCompose(bound -> actors
+                                        .create(name, bound.pinned(), change.requestId(), change.build(), () -> keep(digest))
                                         .thenCompose(state -> noteImages(checked, state))
                                         .thenApply(state -> new Accepted(Effect.CREATED, 1, warnings)
                                                 .warning(bound.warnings())))));
@@ -145,7 +146,7 @@ final class ClusterUpdateService implements UpdateService {
 
     @Override
     public CompletionStage<Accepted> set(String name, Change change) {
-        return once(name, change, state -> start(state, Cause.SET, state.packageDigest(), current -> current, change));
+        return once(name, change, state -> update(state, Cause.SET, state.packageDigest(), change));
     }
 
     @Override
@@ -159,7 +160,7 @@ final class ClusterUpdateService implements UpdateService {
                 throw new FabricException(FabricErrorCode.INVALID_COUNT,
                         "role '" + role + "' has no scale rule; give it one, for example with --min 1 --max 10");
             }
-            if (change.overrides().values().isEmpty() && change.unset().isEmpty() && !change.reset()) {
+            if (change.keepsOverrides()) {
                 return actors.change(name, new DeploymentRequest.FollowRule(role))
                         .thenApply(changed -> new Accepted(Effect.UNCHANGED, changed.versions().number()));
             }
@@ -169,126 +170,21 @@ final class ClusterUpdateService implements UpdateService {
 
     @Override
     public CompletionStage<Accepted> rollBack(String name, int version, Change change) {
-        return once(name, change, state -> {
-            // Whoever repeats an interrupted rollback does not want the bad version back.
-            boolean repeated = version == 0 && state.update()
-                    .filter(update -> update.cause() == Cause.ROLLBACK && update.stage() == UpdateStage.ROLLING).isPresent();
-            if (change.withData() && state.update().isPresent() && (version == state.versions().number()
-                    || state.versions().history().getLast().dataOfVersion() == 0 || (version == 0 && !repeated))) {
-                throw EarlierData.refused("an update of '" + name + "' is under way, and cancelling it returns no data");
-            }
-            if (repeated) {
-                return resume(name);
-            }
-            if (state.update().isPresent() && (version == 0 || version == state.versions().number())) {
-                return cancel(state, change);
-            }
-            HistoryEntry earlier = state.versions().history().reversed().stream().filter(HistoryEntry::wasLive)
-                    .filter(entry -> entry.version() == (version == 0 ? state.versions().previous() : version))
-                    .findFirst().orElseThrow(() -> new FabricException(FabricErrorCode.VERSION_NOT_FOUND, "'" + name + "' has no "
-                            + (version == 0 ? "earlier version" : "version " + version) + " that was live; 'lazuli history "
-                            + name + "' lists the versions"));
-            Overrides restored = earlier.overrides()
-                    .filter((role, property) -> !property.equals(Overrides.INSTANCES) || state.current().role(role).isEmpty());
-            UnaryOperator<Overrides> basis =
-                    current -> restored.complete() ? restored.and(Overrides.ofCounts(current.counts())) : current;
-            return currentOverrides(state).thenCompose(current -> returnTo(state, earlier, basis.apply(current), change));
-        });
-    }
-
-    private CompletionStage<Accepted> returnTo(DeploymentState state, HistoryEntry earlier, Overrides basis, Change change) {
-        String digest = earlier.packageDigest();
-        int version = earlier.version();
-        return prepare(state, Cause.ROLLBACK, digest, basis, change).thenCompose(target -> {
-            SignInChanges lost = new SignInChanges(change.weakenSignIn() ? List.of() : state.roles(), target.roles());
-            KeptVolumes kept = new KeptVolumes(state.roles(), target.roles());
-            Overrides overrides = basis.and(lost.keeping()).and(kept.keeping());
-            return volumes.ofRollback(state, version, target.roles(), change.withData()).thenCompose(ofData ->
-                    start(state, Cause.ROLLBACK, digest, current -> overrides, change, change.withData() ? version : 0).thenApply(
-                            accepted -> accepted.warning(kept(lost, version, "")).warning(kept.warnings()).warning(ofData)));
-        });
-    }
-
-    private static List<String> kept(SignInChanges lost, int version, String further) {
-        return lost.clauses().map(clause -> "in version " + version + " " + clause + "; it keeps its present sign-in by keys"
-                + " that 'lazuli config' shows" + further + ". With --weaken-sign-in it would not").toList();
-    }
-
-    /** The instances that are staged have started without those keys, so they cannot take over. */
-    private CompletionStage<Accepted> replaceKeepingSignIn(
-            DeploymentState state, Version staged, SignInChanges lost, Change change) {
-        // The way back runs no migration.
-        Cause cause = state.versions().history().getLast().cause() == Cause.STAGE ? Cause.SET : Cause.ROLLBACK;
-        Overrides overrides = staged.overrides().and(lost.keeping());
-        return prepare(state, cause, staged.packageDigest(), overrides, change)
-                .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature())
-                        .thenCompose(level -> preflight(state, cause, checked, change)))
-                .thenCompose(passed -> actors.change(state.name(), new DeploymentRequest.DiscardStaged()))
-                .thenCompose(now -> start(now, cause, staged.packageDigest(), current -> overrides, change)
-                        .exceptionally(failure -> {
-                            throw Failures.cause(failure) instanceof FabricException refused
-                                    ? new FabricException(refused.code(), refused.getMessage() + ". Version " + staged.number()
-                                            + " is no longer staged; deploy it again")
-                                    : Failures.unchecked(failure);
-                        }))
-                .thenApply(accepted -> accepted.warning(kept(
-                        lost, staged.number(), ". So the instances are replaced step by step, and no version stays staged")));
+        return once(name, change, state -> switches().rollBack(state, version, change));
     }
 
     @Override
     public CompletionStage<Accepted> swap(String name, Change change) {
-        return once(name, change, state -> {
-            Optional<Update> update = state.update();
-            if (update.filter(one -> one.cause() == Cause.SWAP && one.stage() != UpdateStage.REVERTING).isPresent()) {
-                return requireStagedReady(state).thenCompose(ready -> cancel(state, change));
-            }
-            int staged = state.versions().staged().map(Version::number).orElse(0);
-            if (staged == 0 && update.isEmpty()) {
-                throw new FabricException(FabricErrorCode.VERSION_NOT_FOUND,
-                        "'" + name + "' has no staged version; 'lazuli deploy FILE --name " + name + " --staged' makes one");
-            }
-            List<String> lostLogins = databases.checkSwap(state);
-            DeploymentRequest swap = new DeploymentRequest.Swap(change.requestId(), staged, change.policy());
-            List<RoleSpec> next = state.versions().staged().orElse(state.current()).roles();
-            SignInChanges lost = new SignInChanges(state.roles(), next);
-            return requireStagedReady(state).thenCompose(ready -> lost.opensAny() && !change.weakenSignIn()
-                    ? replaceKeepingSignIn(state, state.versions().staged().orElseThrow(), lost, change)
-                    : ask(name, swap, change).thenApply(accepted -> accepted.warning(lost.warnings()).warning(lostLogins)
-                            .warning(NetworkChanges.warnings(state.roles(), next))));
-        });
+        return once(name, change, state -> switches().swap(state, change));
     }
 
-    /** One Ready instance of each role is enough: a dead node must not stand in the way back. */
-    private CompletionStage<Void> requireStagedReady(DeploymentState state) {
-        return actors.askController(actors.deadlineNanos(), ControllerReply.Instances.class,
-                replyTo -> new Controller.ListInstances(Optional.of(state.name()), replyTo)).thenAccept(listed -> {
-                    TreeSet<String> lacking = state.desiredCopies().stream().filter(copy -> copy.use() == DesiredCopy.Use.STAGED)
-                            .map(copy -> copy.spec().key().role()).collect(Collectors.toCollection(TreeSet::new));
-                    listed.instances().stream().filter(info -> info.staged() && info.phase() == InstancePhase.READY)
-                            .forEach(info -> lacking.remove(info.key().role()));
-                    if (!lacking.isEmpty()) {
-                        throw new FabricException(FabricErrorCode.UPDATE_CONFLICT, "the staged role '" + lacking.first()
-                                + "' has no Ready instance; 'lazuli ps " + state.name() + " --staged' shows why");
-                    }
-                });
+    private VersionSwitches switches() {
+        return new VersionSwitches(this, actors, volumes, databases);
     }
 
-    private CompletionStage<Accepted> cancel(DeploymentState state, Change change) {
-        Update update = state.update().orElseThrow();
-        int version = update.target().number();
-        boolean serves = update.cause() != Cause.STAGE && update.stage() != UpdateStage.MIGRATING
-                && update.stage() != UpdateStage.REVERTING;
-        SignInChanges lost = new SignInChanges(serves ? update.target().roles() : List.of(), state.roles());
-        if (lost.opensAny() && !change.weakenSignIn()) {
-            throw new FabricException(FabricErrorCode.UPDATE_CONFLICT, "without the update to version " + version + ", "
-                    + lost.clauses().collect(Collectors.joining(", and ")) + "; add --weaken-sign-in to cancel it all the same");
-        }
-        return actors.change(state.name(), new DeploymentRequest.CancelUpdate(change.requestId(), version))
-                .thenApply(changed -> new Accepted(Effect.CANCELLING, version, lost.warnings())
-                        .warning(NetworkChanges.warnings(serves ? update.target().roles() : List.of(), state.roles()))
-                        .warning(VolumeAdmission.warnings(serves ? update.target().roles() : List.of(), state.roles())))
-                .thenCompose(accepted -> volumes.ofUndone(state, version)
-                        .thenApply(hint -> accepted.warning(hint.stream().toList())));
+    @Override
+    public CompletionStage<BuildInputs> openBuild(String name, Change change) {
+        return answering(name, () -> anyState(name).thenCompose(state -> builds.open(state, change)));
     }
 
     @Override
@@ -356,7 +252,8 @@ final class ClusterUpdateService implements UpdateService {
                             current.roles().stream().filter(role -> !role.ownVolumes().isEmpty())
                                     .collect(Collectors.toMap(RoleSpec::name, RoleSpec::ownVolumes)),
                             current.roles().stream().filter(role -> role.options().hasImage())
-                                    .collect(Collectors.toMap(RoleSpec::name, role -> role.options().image()))));
+                                    .collect(Collectors.toMap(RoleSpec::name, role -> role.options().image())),
+                            BuildLedger.of(state).options()));
         }));
     }
 
@@ -436,13 +333,19 @@ final class ClusterUpdateService implements UpdateService {
                         .collect(Collectors.toMap(key -> key, checked.overrides().secrets().get(role)::get))));
     }
 
+    private CompletionStage<Accepted> update(DeploymentState state, Cause cause, String digest, Change change) {
+        boolean onlyForBuilds = cause == Cause.SET && change.keepsOverrides() && !change.build().equals(BuildChange.NONE);
+        return builds.check(state, change).thenCompose(warnings -> (onlyForBuilds ? builds.remember(state, change.build().edit())
+                : start(state, cause, digest, current -> current, change)).thenApply(accepted -> accepted.warning(warnings)));
+    }
+
     /** @param basis from the current overrides to those that the change starts with */
-    private CompletionStage<Accepted> start(
+    CompletionStage<Accepted> start(
             DeploymentState state, Cause cause, String digest, UnaryOperator<Overrides> basis, Change change) {
         return start(state, cause, digest, basis, change, 0);
     }
 
-    private CompletionStage<Accepted> start(
+    CompletionStage<Accepted> start(
             DeploymentState state, Cause cause, String digest, UnaryOperator<Overrides> basis, Change change, int dataOfVersion) {
         return currentOverrides(state).thenCompose(current -> prepare(state, cause, digest, basis.apply(current), change)
                 .thenCompose(checked -> admitImages(state, checked))
@@ -488,7 +391,7 @@ final class ClusterUpdateService implements UpdateService {
                 .thenCompose(claimed -> state.packagesNeeded().contains(checked.digest())
                         ? CompletableFuture.completedStage(null) : keep(checked.digest()))
                 .thenCompose(kept -> ask(state.name(), new DeploymentRequest.StartUpdate(change.requestId(), state.revision(),
-                        cause, checked.spec(), current, change.policy(), dataOfVersion), change))
+                        cause, checked.spec(), current, change.policy(), dataOfVersion, change.build()), change))
                 .thenCompose(accepted -> cause == Cause.DEPLOY || cause == Cause.STAGE ? noteImages(checked, accepted)
                         : CompletableFuture.completedStage(accepted));
     }
@@ -508,18 +411,21 @@ final class ClusterUpdateService implements UpdateService {
     }
 
     /** A rollback is never held up. */
-    private CompletionStage<List<String>> preflight(
+    CompletionStage<List<String>> preflight(
             DeploymentState state, Cause cause, DeployablePackage checked, Change change) {
         if (cause == Cause.STAGE) {
             VolumeAdmission.checkStaging(state.roles(), checked.roles());
         }
         List<String> paused = RoleValues.pausedRules(state.name(), checked.spec(), change);
+        List<String> idle = cause == Cause.SET && change.unset().isEmpty() && !change.reset() ? List.of()
+                : ProcfileCounts.warnings(state.name(), checked.spec());
         Optional<VersionSpec> running = state.phase() == Phase.ACTIVE ? Optional.of(state.current().spec()) : Optional.empty();
         return cause == Cause.ROLLBACK ? CompletableFuture.completedStage(paused)
                 : actors.preflight().check(checked.spec(), running, () -> actors.hasSandbox(state))
                         .thenCombine(volumes.checkSizes(state, checked.roles()), (warnings, fit) -> warnings)
                         .thenCombine(actors.networkWarnings(state, checked.roles()),
-                                (warnings, ofNetwork) -> Stream.of(warnings, paused, ofNetwork).flatMap(List::stream).toList());
+                                (warnings, ofNetwork) -> Stream.of(warnings, paused, ofNetwork, idle)
+                                        .flatMap(List::stream).toList());
     }
 
     private CompletionStage<?> claimRoutes(DeploymentState state, DeployablePackage checked, boolean staging) {
@@ -533,7 +439,7 @@ final class ClusterUpdateService implements UpdateService {
                 replyTo -> new Controller.ClaimRoutes(state.name(), wanted, replyTo));
     }
 
-    private CompletionStage<Accepted> ask(String name, DeploymentRequest request, Change change) {
+    CompletionStage<Accepted> ask(String name, DeploymentRequest request, Change change) {
         return actors.change(name, request).thenApply(state -> effectOf(change, state)
                 .or(() -> state.update().map(update -> new Accepted(Effect.UPDATING, update.target().number())))
                 .orElseGet(() -> new Accepted(Effect.UNCHANGED, state.versions().number())));
@@ -544,13 +450,13 @@ final class ClusterUpdateService implements UpdateService {
                 entry.requestIds().getFirst().equals(change.requestId()) ? Effect.UPDATING : Effect.CANCELLING, entry.version()));
     }
 
-    private CompletionStage<Overrides> currentOverrides(DeploymentState state) {
+    CompletionStage<Overrides> currentOverrides(DeploymentState state) {
         VersionSpec current = state.current().spec();
         return current.overrides().complete() ? CompletableFuture.completedStage(current.overrides())
                 : manifest(current.packageDigest()).thenApply(manifest -> RoleValues.inferred(current, manifest));
     }
 
-    private CompletionStage<DeployablePackage> prepare(
+    CompletionStage<DeployablePackage> prepare(
             DeploymentState state, Cause cause, String digest, Overrides earlier, Change change) {
         return manifest(digest).thenCompose(packaged -> {
             Overrides carried = RoleValues.carriedOver(earlier, packaged, VolumeKeys.withRoles(change, earlier, packaged));
@@ -563,6 +469,7 @@ final class ClusterUpdateService implements UpdateService {
                     return prepare(state, cause, digest, earlier, change.with(kept));
                 }
                 Overrides next = RoleValues.yieldedToNewRules(carried, state.current(), manifest, change)
+                        .and(ProcfileCounts.kept(state.current(), manifest, cause, change))
                         .and(cause == Cause.ROLLBACK ? RoleValues.countsOfLostRules(state.current(), manifest) : Overrides.NONE);
                 // Checked first, so that no more secrets are looked up than a deployment may have.
                 DeployablePackage checked = DeployablePackage.of(state.name(), digest, manifest, next, settings);
@@ -608,7 +515,7 @@ final class ClusterUpdateService implements UpdateService {
     }
 
     /** Looks up one key after the other. */
-    private static <K, V> CompletionStage<Map<K, V>> found(List<K> keys, Function<K, CompletionStage<Optional<V>>> lookUp) {
+    static <K, V> CompletionStage<Map<K, V>> found(List<K> keys, Function<K, CompletionStage<Optional<V>>> lookUp) {
         CompletionStage<Map<K, V>> all = CompletableFuture.completedStage(new HashMap<>());
         for (K key : keys) {
             all = all.thenCompose(known -> lookUp.apply(key).thenApply(value -> {

@@ -1,6 +1,7 @@
 package io.lazuli.fabric;
 
 import io.lazuli.api.Resource;
+import io.lazuli.fabric.api.BuildChange;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
@@ -134,10 +135,10 @@ final class FabricActors {
     }
 
     /** @param storePackage is called once the name is registered, which protects the package */
-    CompletionStage<DeploymentState> create(
-            String name, DeployablePackage checked, String requestId, Supplier<CompletionStage<?>> storePackage) {
+    CompletionStage<DeploymentState> create(String name, DeployablePackage checked, String requestId, BuildChange build,
+            Supplier<CompletionStage<?>> storePackage) {
         DeploymentRequest deploy =
-                new DeploymentRequest.Deploy(requestId, checked.digest(), checked.roles(), checked.overrides());
+                new DeploymentRequest.Deploy(requestId, checked.digest(), checked.roles(), checked.overrides(), build);
         return reached(checked.formatLevel(), checked.feature())
                 // A deploy that is refused here leaves no registration behind.
                 .thenCompose(level -> asking.again(deadlineNanos(), () -> admit(name, deploy, Optional.empty())))

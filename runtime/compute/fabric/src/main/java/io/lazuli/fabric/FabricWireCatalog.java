@@ -9,6 +9,9 @@ import io.lazuli.fabric.account.AccountReply;
 import io.lazuli.fabric.account.AccountRequest;
 import io.lazuli.fabric.account.AccountsKnown;
 import io.lazuli.fabric.api.BlobFeed;
+import io.lazuli.fabric.api.BuildChange;
+import io.lazuli.fabric.api.BuildOptions;
+import io.lazuli.fabric.api.BuildOrigin;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.HistoryEntry;
@@ -25,6 +28,7 @@ import io.lazuli.fabric.api.VolumeShare;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.ControllerReply;
 import io.lazuli.fabric.deployment.Autoscaling;
+import io.lazuli.fabric.deployment.BuildLedger;
 import io.lazuli.fabric.deployment.Deployment;
 import io.lazuli.fabric.deployment.DeploymentPreconditions;
 import io.lazuli.fabric.deployment.DeploymentReply;
@@ -133,6 +137,14 @@ public final class FabricWireCatalog implements WireCatalog {
                 .message(1497, DeploymentRequest.StartRestart.class)
                 .message(1498, DeploymentRequest.NoteFirstStart.class)
                 .message(1499, Holding.ClaimState.class)
+                .message(2280, BuildLedger.class)
+                .message(2281, BuildOptions.class)
+                .message(2282, BuildOptions.Variable.class)
+                .message(2283, BuildOptions.Source.class)
+                .message(2284, BuildOptions.Edit.class)
+                .message(2285, BuildChange.class)
+                .message(2286, BuildOrigin.class)
+                .message(2287, DeploymentRequest.ChangeBuilds.class)
                 .message(2290, Autoscaling.class)
                 .message(2291, ScaleDecision.class)
                 .message(2292, RoleScaling.class)

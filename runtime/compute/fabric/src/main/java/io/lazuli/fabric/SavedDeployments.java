@@ -4,6 +4,7 @@ import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.SavedDeployment;
+import io.lazuli.fabric.deployment.BuildLedger;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.Update;
 import io.lazuli.fabric.deployment.Version;
@@ -41,7 +42,7 @@ public final class SavedDeployments {
         versions.add(history.stream().filter(entry -> entry.version() == current.number()).findFirst().orElseThrow()
                 .withOverrides(overridesOf(current)).ended(HistoryEntry.Outcome.SUCCEEDED, ""));
         return Optional.of(new SavedDeployment(state.createdAtMillis(), withoutRestarted(versions), state.missingSettings(),
-                current.databases().stream().map(DatabaseRef::database).distinct().toList()));
+                current.databases().stream().map(DatabaseRef::database).distinct().toList(), BuildLedger.of(state).options()));
     }
 
     /** A backup does not mark restarts. So each takes the place of the version before it, or a rollback would change nothing. */

@@ -7,6 +7,7 @@ import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.UpdateService.Roll;
 import io.lazuli.fabric.api.UpdateService.SecretUse;
 import io.lazuli.fabric.api.UpdateStage;
+import io.lazuli.fabric.deployment.BuildLedger;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.Update;
 import io.lazuli.fabric.deployment.Version;
@@ -31,7 +32,9 @@ final class SecretPins {
         Set<SecretRef> running = refs(state.allVersions().map(Version::overrides));
         Set<SecretRef> kept = refs(Stream.concat(state.allVersions().map(Version::overrides),
                 state.versions().history().stream().filter(HistoryEntry::wasLive).map(HistoryEntry::overrides)));
-        return new SecretUse(state.name(), running, kept);
+        Stream<SecretRef> ofBuilds =
+                BuildLedger.of(state).options().secretNames().stream().map(name -> new SecretRef(name, Overrides.UNPINNED));
+        return new SecretUse(state.name(), running, Stream.concat(kept.stream(), ofBuilds).collect(Collectors.toSet()));
     }
 
     private static Set<SecretRef> refs(Stream<Overrides> versions) {
@@ -49,11 +52,15 @@ final class SecretPins {
                 return secret;
             }
             if (!newest.containsKey(secret.name())) {
-                throw new FabricException(FabricErrorCode.SECRET_NOT_FOUND, "project '" + project + "' has no secret '"
-                        + secret.name() + "'; 'lazuli secret set " + secret.name() + " --project " + project + "' makes it");
+                throw notFound(project, secret.name());
             }
             return new SecretRef(secret.name(), newest.get(secret.name()));
         });
+    }
+
+    static FabricException notFound(String project, String secret) {
+        return new FabricException(FabricErrorCode.SECRET_NOT_FOUND, "project '" + project + "' has no secret '" + secret
+                + "'; 'lazuli secret set " + secret + " --project " + project + "' makes it");
     }
 
     /**

@@ -52,5 +52,7 @@ public enum FabricErrorCode {
     DATABASE_NOT_FOUND,
     DATABASE_NOT_CREATED,
     /** A network or its rules cannot be changed so. */
-    NETWORK_REFUSED
+    NETWORK_REFUSED,
+    /** Other code has been chosen since the build began. */
+    BUILD_OUTDATED
 }

@@ -12,7 +12,7 @@ import java.util.List;
  */
 public record HistoryEntry(
         int version, Cause cause, String packageDigest, Overrides overrides, List<String> requestIds, long atMillis,
-        Outcome outcome, String error, int dataOfVersion) {
+        Outcome outcome, String error, int dataOfVersion, BuildOrigin origin) {
 
     /** Begins the request id of an update that a new version of a secret has caused. No client can send such an id. */
     public static final String FOR_SECRETS = "secrets:";
@@ -29,11 +29,13 @@ public record HistoryEntry(
 
     public HistoryEntry {
         requestIds = List.copyOf(requestIds);
+        // A node of an earlier version sends none.
+        origin = origin == null ? BuildOrigin.NONE : origin;
     }
 
     public HistoryEntry(int version, Cause cause, String packageDigest, Overrides overrides, List<String> requestIds,
             long atMillis, Outcome outcome, String error) {
-        this(version, cause, packageDigest, overrides, requestIds, atMillis, outcome, error, 0);
+        this(version, cause, packageDigest, overrides, requestIds, atMillis, outcome, error, 0, BuildOrigin.NONE);
     }
 
     /** Whether all of production has run it, so that a rollback may return to it. */
@@ -57,19 +59,25 @@ public record HistoryEntry(
     }
 
     public HistoryEntry withOverrides(Overrides others) {
-        return new HistoryEntry(version, cause, packageDigest, others, requestIds, atMillis, outcome, error, dataOfVersion);
+        return new HistoryEntry(
+                version, cause, packageDigest, others, requestIds, atMillis, outcome, error, dataOfVersion, origin);
     }
 
     public HistoryEntry withDataOf(int other) {
-        return new HistoryEntry(version, cause, packageDigest, overrides, requestIds, atMillis, outcome, error, other);
+        return new HistoryEntry(version, cause, packageDigest, overrides, requestIds, atMillis, outcome, error, other, origin);
+    }
+
+    public HistoryEntry withOrigin(BuildOrigin other) {
+        return new HistoryEntry(
+                version, cause, packageDigest, overrides, requestIds, atMillis, outcome, error, dataOfVersion, other);
     }
 
     public HistoryEntry ended(Outcome how, String why) {
-        return new HistoryEntry(version, cause, packageDigest, overrides, requestIds, atMillis, how, why, dataOfVersion);
+        return new HistoryEntry(version, cause, packageDigest, overrides, requestIds, atMillis, how, why, dataOfVersion, origin);
     }
 
     public HistoryEntry cancelledBy(String requestId) {
         return new HistoryEntry(version, cause, packageDigest, overrides, List.of(requestIds.getFirst(), requestId), atMillis,
-                outcome == Outcome.RUNNING ? Outcome.CANCELLED : outcome, error, dataOfVersion);
+                outcome == Outcome.RUNNING ? Outcome.CANCELLED : outcome, error, dataOfVersion, origin);
     }
 }

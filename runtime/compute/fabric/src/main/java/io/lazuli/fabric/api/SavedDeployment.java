@@ -10,11 +10,17 @@ import java.util.List;
  * @param databases that the current version names. Only a backup needs them; a restore reads them from the package
  */
 public record SavedDeployment(
-        long createdAtMillis, List<HistoryEntry> versions, List<String> missingSettings, List<String> databases) {
+        long createdAtMillis, List<HistoryEntry> versions, List<String> missingSettings, List<String> databases,
+        BuildOptions buildOptions) {
 
     public SavedDeployment {
         versions = List.copyOf(versions);
         missingSettings = missingSettings.stream().distinct().sorted().toList();
+    }
+
+    /** Whether a release without builds would lose a part of it. */
+    public boolean usesBuilds() {
+        return !buildOptions.equals(BuildOptions.NONE) || versions.stream().anyMatch(version -> version.origin().exists());
     }
 
     public HistoryEntry current() {

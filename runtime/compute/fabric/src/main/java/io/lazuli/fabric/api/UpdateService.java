@@ -114,12 +114,15 @@ public interface UpdateService {
      */
     CompletionStage<Map<String, SecretRef>> secretsOfRun(String name, String role, Map<String, String> secrets);
 
+    /** What a build gets if its result is going to be deployed with this change. The change itself is not stored. */
+    CompletionStage<BuildInputs> openBuild(String name, Change change);
+
     /** @param newest the number of each secret's newest version, if it has one */
     record Config(int version, List<Setting> settings, Map<String, Integer> newest, Map<String, Map<String, String>> keys,
-            Map<String, List<VolumeMount>> volumes, Map<String, ImageOptions> images) {
+            Map<String, List<VolumeMount>> volumes, Map<String, ImageOptions> images, BuildOptions build) {
 
         public Config(int version, List<Setting> settings, Map<String, Integer> newest, Map<String, Map<String, String>> keys) {
-            this(version, settings, newest, keys, Map.of(), Map.of());
+            this(version, settings, newest, keys, Map.of(), Map.of(), BuildOptions.NONE);
         }
     }
 
@@ -133,9 +136,16 @@ public interface UpdateService {
 
     /**
      * @param running of the current version, of the update under way, and of the staged version
-     * @param kept those, and the ones that a rollback may return to
+     * @param kept those, and the ones that a rollback may return to. Those of builds are {@link Overrides#UNPINNED}
      */
-    record SecretUse(String deployment, Set<SecretRef> running, Set<SecretRef> kept) {}
+    record SecretUse(String deployment, Set<SecretRef> running, Set<SecretRef> kept) {
+
+        /** Whether its roles or its builds use the secret. */
+        public boolean needs(String secret) {
+            return running.stream().anyMatch(used -> used.name().equals(secret))
+                    || kept.contains(new SecretRef(secret, Overrides.UNPINNED));
+        }
+    }
 
     /**
      * @param named by the current version, by the update under way, and by the staged version
@@ -168,14 +178,14 @@ public interface UpdateService {
      */
     record Change(
             String requestId, Overrides overrides, Set<String> unset, boolean reset, UpdatePolicy policy,
-            boolean createDatabases, boolean weakenSignIn, boolean withData) {
+            boolean createDatabases, boolean weakenSignIn, boolean withData, BuildChange build) {
 
         public Change(String requestId, Overrides overrides, Set<String> unset, boolean reset, UpdatePolicy policy) {
-            this(requestId, overrides, unset, reset, policy, false, false, false);
+            this(requestId, overrides, unset, reset, policy, false, false, false, BuildChange.NONE);
         }
 
         public Change creatingDatabases(boolean wanted) {
-            return new Change(requestId, overrides, unset, reset, policy, wanted, weakenSignIn, withData);
+            return new Change(requestId, overrides, unset, reset, policy, wanted, weakenSignIn, withData, build);
         }
 
         /** With these values in the place of its own. */
@@ -184,15 +194,24 @@ public interface UpdateService {
         }
 
         public Change withOnly(Overrides others) {
-            return new Change(requestId, others, unset, reset, policy, createDatabases, weakenSignIn, withData);
+            return new Change(requestId, others, unset, reset, policy, createDatabases, weakenSignIn, withData, build);
+        }
+
+        public Change withBuild(BuildChange other) {
+            return new Change(requestId, overrides, unset, reset, policy, createDatabases, weakenSignIn, withData, other);
+        }
+
+        /** Whether it leaves all that was set by hand as it is. */
+        public boolean keepsOverrides() {
+            return overrides.values().isEmpty() && unset.isEmpty() && !reset;
         }
 
         public Change returningData(boolean wanted) {
-            return new Change(requestId, overrides, unset, reset, policy, createDatabases, weakenSignIn, wanted);
+            return new Change(requestId, overrides, unset, reset, policy, createDatabases, weakenSignIn, wanted, build);
         }
 
         public Change weakeningSignIn(boolean wanted) {
-            return new Change(requestId, overrides, unset, reset, policy, createDatabases, wanted, withData);
+            return new Change(requestId, overrides, unset, reset, policy, createDatabases, wanted, withData, build);
         }
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
+import io.lazuli.fabric.api.BuildOrigin;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.SavedDeployment;
@@ -29,6 +30,7 @@ public final class DeploymentJson {
             Pattern.compile("[^.]+\\." + Pattern.quote(Overrides.SETTINGS) + "(.*)", Pattern.DOTALL);
     private static final String VERSIONS_WITH_NETWORK = "versionsWithNetwork";
     private static final String VERSIONS_WITH_IMAGES = "versionsWithImages";
+    private static final String VERSIONS_WITH_BUILDS = "versionsWithBuilds";
 
     private DeploymentJson() {}
 
@@ -40,7 +42,9 @@ public final class DeploymentJson {
         saved.ifPresent(deployment -> {
             properties.put("createdAt", Instant.ofEpochMilli(deployment.createdAtMillis()).toString());
             deployment.versions().forEach(version -> write(versions.addObject(), secrets, version));
-            deployment.versions().stream().flatMap(version -> version.overrides().secretRefs().stream()).map(SecretRef::name)
+            BuildOptionsJson.write(properties, secrets, deployment.buildOptions());
+            Stream.concat(deployment.buildOptions().secretNames().stream(), deployment.versions().stream()
+                            .flatMap(version -> version.overrides().secretRefs().stream()).map(SecretRef::name))
                     .distinct().sorted().forEach(secret -> properties.withArrayProperty(Item.SECRETS).add(secret));
             deployment.databases().forEach(database -> properties.withArrayProperty(Item.DATABASES).add(database));
             deployment.missingSettings().forEach(versions.get(versions.size() - 1).<ArrayNode>withArray("secretSettings")::add);
@@ -58,14 +62,23 @@ public final class DeploymentJson {
         item.properties().set(VERSIONS_WITH_IMAGES, item.properties().remove(fieldOfVersions(item)));
     }
 
+    /** The same for a release without builds and Heroku's rules. */
+    static void keepFromReleasesWithoutBuilds(Item item) {
+        item.properties().set(VERSIONS_WITH_BUILDS, item.properties().remove(fieldOfVersions(item)));
+    }
+
     private static String fieldOfVersions(Item item) {
-        return Stream.of(VERSIONS_WITH_IMAGES, VERSIONS_WITH_NETWORK).filter(item.properties()::has).findAny().orElse("versions");
+        return Stream.of(VERSIONS_WITH_BUILDS, VERSIONS_WITH_IMAGES, VERSIONS_WITH_NETWORK).filter(item.properties()::has)
+                .findAny().orElse("versions");
     }
 
     private static void write(ObjectNode json, ObjectNode secrets, HistoryEntry version) {
         json.put("version", version.version()).put("cause", version.cause().name().toLowerCase(Locale.ROOT))
                 .put("at", Instant.ofEpochMilli(version.atMillis()).toString()).put("package", version.packageDigest())
                 .put("complete", version.overrides().complete());
+        if (version.origin().exists()) {
+            json.put("build", version.origin().number()).put("commit", version.origin().commit());
+        }
         ObjectNode values = json.putObject("values");
         ArrayNode secretSettings = json.putArray("secretSettings");
         new TreeMap<>(version.overrides().values()).forEach((key, value) -> {
@@ -97,10 +110,12 @@ public final class DeploymentJson {
             versions.add(new HistoryEntry(
                     number, HistoryEntry.Cause.valueOf(json.required("cause").asText().toUpperCase(Locale.ROOT)),
                     json.required("package").asText(), new Overrides(values, json.required("complete").asBoolean()),
-                    List.of(requestId), millis(json.required("at")), HistoryEntry.Outcome.SUCCEEDED, ""));
+                    List.of(requestId), millis(json.required("at")), HistoryEntry.Outcome.SUCCEEDED, "")
+                    .withOrigin(new BuildOrigin(json.path("build").asInt(), json.path("commit").asText())));
         }
         return versions.isEmpty() ? Optional.empty()
-                : Optional.of(new SavedDeployment(millis(item.properties().required("createdAt")), versions, missing, List.of()));
+                : Optional.of(new SavedDeployment(millis(item.properties().required("createdAt")), versions, missing, List.of(),
+                        BuildOptionsJson.read(item)));
     }
 
     private static long millis(JsonNode time) {

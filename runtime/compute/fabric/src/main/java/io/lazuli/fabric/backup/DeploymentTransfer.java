@@ -24,6 +24,7 @@ import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Failures;
+import io.lazuli.packing.ShellLine;
 import io.lazuli.service.backup.AttemptRows;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
@@ -145,6 +146,10 @@ public final class DeploymentTransfer implements ItemTransfer {
         }
         if (hasImages(state)) {
             DeploymentJson.keepFromReleasesWithoutImages(item);
+        }
+        if (SavedDeployments.of(state).filter(SavedDeployment::usesBuilds).isPresent()
+                || state.roles().stream().anyMatch(role -> ShellLine.followsHeroku(role.options().command()))) {
+            DeploymentJson.keepFromReleasesWithoutBuilds(item);
         }
         return item;
     }

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.deployment;
 
+import io.lazuli.fabric.api.BuildOrigin;
 import io.lazuli.fabric.api.DurableRecord;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Overrides;
@@ -108,6 +109,13 @@ public sealed interface DeploymentEvent extends DurableRecord {
 
     /** The project that has the name from now on. From the format level {@code TEAMS} on. */
     record TenancyChanged(Tenancy tenancy, long atMillis) implements DeploymentEvent {}
+
+    /**
+     * From the format level {@code BUILDS} on.
+     *
+     * @param origin of the version that the event before it has made, if a build has made its package
+     */
+    record BuildsChanged(BuildLedger ledger, BuildOrigin origin) implements DeploymentEvent {}
 
     /** All instances have stopped, and the name can be deployed again. */
     record Removed(long atMillis) implements DeploymentEvent {}

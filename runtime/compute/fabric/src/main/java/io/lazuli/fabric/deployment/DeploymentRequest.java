@@ -1,5 +1,7 @@
 package io.lazuli.fabric.deployment;
 
+import io.lazuli.fabric.api.BuildChange;
+import io.lazuli.fabric.api.BuildOptions;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.StoredState.Disposal;
@@ -13,11 +15,17 @@ import java.util.Map;
 public sealed interface DeploymentRequest extends WireMessage {
 
     /** @param requestId unique to the user's request, the same when it is sent again */
-    record Deploy(String requestId, String packageDigest, List<RoleSpec> roles, Overrides overrides) implements DeploymentRequest {
+    record Deploy(String requestId, String packageDigest, List<RoleSpec> roles, Overrides overrides, BuildChange build)
+            implements DeploymentRequest {
         public Deploy {
             roles = List.copyOf(roles);
             // A node of an earlier version sends none.
             overrides = overrides == null ? Overrides.UNKNOWN : overrides;
+            build = BuildChange.orNone(build);
+        }
+
+        public Deploy(String requestId, String packageDigest, List<RoleSpec> roles, Overrides overrides) {
+            this(requestId, packageDigest, roles, overrides, BuildChange.NONE);
         }
 
         public Deploy(String requestId, String packageDigest, List<RoleSpec> roles) {
@@ -35,7 +43,16 @@ public sealed interface DeploymentRequest extends WireMessage {
      */
     record StartUpdate(
             String requestId, long revision, HistoryEntry.Cause cause, VersionSpec target, Overrides currentOverrides,
-            UpdatePolicy policy, int dataOfVersion) implements UpdateRequest {
+            UpdatePolicy policy, int dataOfVersion, BuildChange build) implements UpdateRequest {
+
+        public StartUpdate {
+            build = BuildChange.orNone(build);
+        }
+
+        public StartUpdate(String requestId, long revision, HistoryEntry.Cause cause, VersionSpec target,
+                Overrides currentOverrides, UpdatePolicy policy, int dataOfVersion) {
+            this(requestId, revision, cause, target, currentOverrides, policy, dataOfVersion, BuildChange.NONE);
+        }
 
         public StartUpdate(String requestId, long revision, HistoryEntry.Cause cause, VersionSpec target,
                 Overrides currentOverrides, UpdatePolicy policy) {
@@ -78,7 +95,17 @@ public sealed interface DeploymentRequest extends WireMessage {
     /** Creates it stopped. This and the next from the format level {@code BACKUPS} on. */
     record Restore(
             String requestId, List<RoleSpec> roles, long createdAtMillis, List<HistoryEntry> history,
-            List<String> missingSettings) implements DeploymentRequest {}
+            List<String> missingSettings, BuildChange build) implements DeploymentRequest {
+
+        public Restore {
+            build = BuildChange.orNone(build);
+        }
+
+        public Restore(String requestId, List<RoleSpec> roles, long createdAtMillis, List<HistoryEntry> history,
+                List<String> missingSettings) {
+            this(requestId, roles, createdAtMillis, history, missingSettings, BuildChange.NONE);
+        }
+    }
 
     record SetStopped(boolean stopped) implements DeploymentRequest {}
 
@@ -140,6 +167,9 @@ public sealed interface DeploymentRequest extends WireMessage {
      * @param takesFreeName whether a name that nobody has goes to the project too
      */
     record SetTenancy(Tenancy tenancy, boolean takesFreeName) implements DeploymentRequest {}
+
+    /** Afterwards the deployment has a {@link BuildLedger}. From the format level {@code BUILDS} on. */
+    record ChangeBuilds(BuildOptions.Edit edit) implements DeploymentRequest {}
 
     record Get() implements DeploymentRequest {}
 }

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.deployment;
 
+import io.lazuli.fabric.api.BuildOrigin;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Overrides;
@@ -23,6 +24,7 @@ import io.lazuli.kernel.wire.WireMessage;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -61,7 +63,7 @@ public record DeploymentState(
         Phase phase, long revision, String name, String requestId, String packageDigest, long createdAtMillis,
         long deployedRevision, List<RoleSpec> roles, Map<String, Long> restarts, Map<String, List<EndedNode>> endedNodes,
         Versions versions, Disposal disposal, boolean stopped, List<String> missingSettings, Tenure tenure,
-        Autoscaling autoscaling) implements WireMessage {
+        Autoscaling autoscaling, Optional<BuildLedger> builds) implements WireMessage {
 
     public enum Phase { ABSENT, ACTIVE, REMOVING }
 
@@ -90,6 +92,7 @@ public record DeploymentState(
         missingSettings = missingSettings == null ? List.of() : List.copyOf(missingSettings);
         tenure = tenure == null ? Tenure.implied(revision) : tenure;
         autoscaling = autoscaling == null ? Autoscaling.NONE : autoscaling;
+        builds = Objects.requireNonNullElse(builds, Optional.empty());
         if (versions == null) {
             // A removed deployment that is being purged has no package.
             versions = phase == Phase.ABSENT || packageDigest.isEmpty() ? Versions.NONE
@@ -103,7 +106,7 @@ public record DeploymentState(
 
     private static DeploymentState absent(String name, long revision, Tenure tenure) {
         return new DeploymentState(Phase.ABSENT, revision, name, "", "", 0, 0, List.of(), Map.of(), Map.of(), Versions.NONE,
-                Disposal.KEEP, false, List.of(), tenure, Autoscaling.NONE);
+                Disposal.KEEP, false, List.of(), tenure, Autoscaling.NONE, Optional.empty());
     }
 
     public Decision decide(DeploymentRequest request, int maxInstancesPerRole, long nowMillis) {
@@ -135,6 +138,7 @@ public record DeploymentState(
             case DeploymentRequest.ConfirmRemoved confirmed -> phase == Phase.REMOVING && confirmed.revision() == revision
                     ? Decision.persist(new Removed(nowMillis)) : Decision.nothing();
             case DeploymentRequest.UpdateRequest update -> phase == Phase.ACTIVE ? new UpdateTransitions(this).decide(update, nowMillis) : notFound();
+            case DeploymentRequest.ChangeBuilds wanted -> phase == Phase.ACTIVE ? Decision.nothing() : notFound();
             case DeploymentRequest.Get get -> Decision.nothing();
         };
     }
@@ -221,16 +225,17 @@ public record DeploymentState(
             case Deployed e -> new DeploymentState(
                     Phase.ACTIVE, next, name, e.requestId(), e.packageDigest(), e.atMillis(), next, e.roles(),
                     Map.of(), Map.of(), Versions.first(e.requestId(), e.packageDigest(), e.overrides(), e.atMillis()), disposal,
-                    false, List.of(), tenure.heldBy(tenancy()), Autoscaling.NONE);
+                    false, List.of(), tenure.heldBy(tenancy()), Autoscaling.NONE, Optional.empty());
             case DeploymentEvent.Restored e -> new DeploymentState(
                     Phase.ACTIVE, next, name, e.requestId(), e.history().getLast().packageDigest(), e.createdAtMillis(), next,
                     e.roles(), Map.of(), Map.of(), Versions.of(e.history()), disposal, true, e.missingSettings(),
-                    tenure.heldBy(tenancy()), Autoscaling.NONE);
+                    tenure.heldBy(tenancy()), Autoscaling.NONE, Optional.empty());
             case DeploymentEvent.StoppedChanged e -> AutoCounts.stopped(this, e.stopped());
             case DeploymentEvent.AutoScaled e -> AutoCounts.apply(this, e);
             case DeploymentEvent.RuleResumed e -> AutoCounts.resumed(this, e.role());
             case DeploymentEvent.HoldChanged e -> AutoCounts.held(this, e.held());
             case DeploymentEvent.TenancyChanged e -> heldBy(e.tenancy());
+            case DeploymentEvent.BuildsChanged e -> withBuilds(e.ledger(), e.origin());
             case Scaled e -> changeVersions(version -> version.scaled(e.counts()));
             case InstanceRestarted e -> {
                 long generation = primaryCopy(new InstanceKey(name, e.role(), e.index())).map(copy -> copy.spec().generation()).orElse(0L);
@@ -241,14 +246,21 @@ public record DeploymentState(
             case DeploymentEvent.UpdateStarted e when phase == Phase.ABSENT -> new DeploymentState(
                     Phase.ACTIVE, revision, name, e.requestId(), e.update().target().packageDigest(), e.atMillis(), next, List.of(),
                     Map.of(), Map.of(), Versions.NONE, disposal, false, List.of(), tenure.heldBy(tenancy()),
-                    Autoscaling.NONE).apply(e);
+                    Autoscaling.NONE, Optional.empty()).apply(e);
             case DeploymentEvent.UpdateEvent e -> new UpdateTransitions(this).apply(e);
             case RemovalRequested e -> new DeploymentState(
                     Phase.REMOVING, next, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts, endedNodes,
-                    versions, e.disposal(), stopped, missingSettings, tenure, autoscaling);
+                    versions, e.disposal(), stopped, missingSettings, tenure, autoscaling, builds);
             case Removed e ->
                     absent(name, next, disposal == Disposal.PURGE ? new Tenure(Tenancy.DEFAULT, revision, false) : tenure);
         };
+    }
+
+    private DeploymentState withBuilds(BuildLedger ledger, BuildOrigin origin) {
+        return new DeploymentState(
+                phase, revision + 1, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts,
+                endedNodes, origin.exists() ? versions.withLastEntry(entry -> entry.withOrigin(origin)) : versions, disposal,
+                stopped, missingSettings, tenure, autoscaling, Optional.of(ledger));
     }
 
     /** All instances start anew. Copies of two versions need two new generations, which the revision must cover. */
@@ -259,7 +271,8 @@ public record DeploymentState(
         DeploymentState restarted = changeVersions(version -> ProjectAssignment.restarted(version, current(), revision + 1));
         return new DeploymentState(
                 phase, revision + 2, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarted.restarts,
-                restarted.endedNodes, restarted.versions, disposal, stopped, missingSettings, tenure.heldBy(other), autoscaling);
+                restarted.endedNodes, restarted.versions, disposal, stopped, missingSettings, tenure.heldBy(other), autoscaling,
+                builds);
     }
 
     public Tenancy tenancy() {
@@ -303,14 +316,14 @@ public record DeploymentState(
         return new DeploymentState(
                 phase, revision + 1, name, requestId, current.packageDigest(), createdAtMillis, deployedRevision, current.roles(),
                 current.generations(), current.endedNodes(), others.withCurrent(current), disposal, stopped,
-                StopRules.stillMissing(missingSettings, current), tenure, autoscaling);
+                StopRules.stillMissing(missingSettings, current), tenure, autoscaling, builds);
     }
 
     /** At the same revision. */
     DeploymentState with(boolean nowStopped, Autoscaling other) {
         return new DeploymentState(
                 phase, revision, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts, endedNodes,
-                versions, disposal, nowStopped, missingSettings, tenure, other);
+                versions, disposal, nowStopped, missingSettings, tenure, other, builds);
     }
 
     /** Whether all that has happened since is one note on how the first version has started. */

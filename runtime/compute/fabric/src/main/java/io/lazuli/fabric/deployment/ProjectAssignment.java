@@ -33,7 +33,7 @@ public final class ProjectAssignment {
 
     private ProjectAssignment() {}
 
-    /** As {@link DeploymentState#decide}, if the preconditions hold. */
+    /** As {@link DeploymentState#decide}, if the preconditions and the {@link BuildOrder} allow it. */
     public static Outcome decide(
             DeploymentState state, DeploymentRequest request, DeploymentPreconditions preconditions, int maxInstancesPerRole,
             long nowMillis) {
@@ -53,13 +53,15 @@ public final class ProjectAssignment {
             }
         }
         Decision decision = owned.decide(request, maxInstancesPerRole, nowMillis);
-        if (decision.event().isEmpty()) {
-            return new Outcome(List.of(), decision.refusal());
+        Optional<Refused> refusal = BuildOrder.objection(state, request).or(decision::refusal);
+        if (refusal.isPresent()) {
+            return new Outcome(List.of(), refusal);
         }
-        if (preconditions.revision().filter(admitted -> admitted != state.revision()).isPresent()) {
+        decision.event().ifPresent(events::add);
+        BuildOrder.event(state, request, decision.event().map(owned::apply).orElse(owned)).ifPresent(events::add);
+        if (!events.isEmpty() && preconditions.revision().filter(admitted -> admitted != state.revision()).isPresent()) {
             return Outcome.refuse(FabricErrorCode.UNAVAILABLE, "'" + state.name() + "' has changed in this moment; try again");
         }
-        events.add(decision.event().get());
         return new Outcome(events, Optional.empty());
     }
 
@@ -118,6 +120,10 @@ public final class ProjectAssignment {
         if (database.isPresent()) {
             return Optional.of("'" + name + "' names the database '" + database.get().database()
                     + "', which stays in its project; take that back with 'lazuli set " + name + " --key databases=' first");
+        }
+        if (!BuildLedger.of(state).options().secretNames().isEmpty()) {
+            return Optional.of("the builds of '" + name + "' use secrets of its project; take those back with 'lazuli set " + name
+                    + " --build-unset KEY' first");
         }
         return state.allVersions().anyMatch(version -> !version.overrides().secretRefs().isEmpty())
                 ? Optional.of("'" + name + "' uses secrets of its project; take those settings back with 'lazuli set " + name

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.deployment;
 
+import io.lazuli.fabric.api.BuildOrigin;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.HistoryEntry.Cause;
 import io.lazuli.fabric.api.HistoryEntry.Outcome;
@@ -94,8 +95,23 @@ public record Versions(
                     .findFirst().orElseThrow());
         }
         entries.add(new HistoryEntry(target.number(), next.cause(), target.packageDigest(), target.overrides(),
-                List.of(requestId), atMillis, Outcome.RUNNING, ""));
+                List.of(requestId), atMillis, Outcome.RUNNING, "").withOrigin(inheritedOrigin(next)));
         return new Versions(number, overrides, Optional.of(next), Optional.empty(), entries);
+    }
+
+    /** The other causes name their origin themselves. */
+    private BuildOrigin inheritedOrigin(Update next) {
+        return switch (next.cause()) {
+            case SET -> originOf(number, next.target().packageDigest());
+            case SWAP -> originOf(staged.map(Version::number).orElse(0), next.target().packageDigest());
+            case DEPLOY, STAGE, ROLLBACK -> BuildOrigin.NONE;
+        };
+    }
+
+    /** None unless that version has this package. */
+    public BuildOrigin originOf(int version, String packageDigest) {
+        return history.stream().filter(entry -> entry.version() == version && entry.packageDigest().equals(packageDigest))
+                .map(HistoryEntry::origin).findAny().orElse(BuildOrigin.NONE);
     }
 
     Versions withLastEntry(UnaryOperator<HistoryEntry> change) {

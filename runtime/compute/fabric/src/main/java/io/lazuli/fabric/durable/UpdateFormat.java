@@ -162,6 +162,7 @@ final class UpdateFormat {
         entry.requestIds().forEach(json.putArray("requestIds")::add);
         writeOverrides(json, entry.overrides());
         writeDataOfVersion(json, entry.dataOfVersion());
+        BuildFormat.writeOrigin(json, entry.origin());
     }
 
     private static void writeDataOfVersion(ObjectNode json, int version) {
@@ -176,7 +177,7 @@ final class UpdateFormat {
         return new HistoryEntry(
                 (int) number(json, "version"), HistoryEntry.Cause.valueOf(text(json, "cause")), text(json, "packageDigest"),
                 overrides(json), requestIds, number(json, "atMillis"), HistoryEntry.Outcome.valueOf(text(json, "outcome")),
-                text(json, "error"), json.path("dataOfVersion").asInt());
+                text(json, "error"), json.path("dataOfVersion").asInt(), BuildFormat.origin(json));
     }
 
     private static void writeUpdate(ObjectNode json, Update update) {

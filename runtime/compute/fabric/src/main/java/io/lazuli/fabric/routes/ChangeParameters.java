@@ -180,7 +180,7 @@ final class ChangeParameters {
         }
     }
 
-    private static List<String> bounded(List<String> texts) {
+    static List<String> bounded(List<String> texts) {
         if (texts.size() > MAX_OVERRIDES) {
             throw ApiException.invalid("at most " + MAX_OVERRIDES + " counts and settings can be given");
         }

@@ -11,6 +11,9 @@ import io.lazuli.api.fabric.ConfigApi.Settings;
 import io.lazuli.api.fabric.Deployed;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.UpdateApi;
+import io.lazuli.fabric.api.BuildChange;
+import io.lazuli.fabric.api.BuildOrigin;
+import io.lazuli.fabric.api.BuildResults;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.UpdateService;
@@ -23,15 +26,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * What the API does with the versions of deployments.
  *
  * @param urls where clients reach a role, its default address first
  */
-public record UpdateRoutes(FabricService fabric, PackageSource packages, Function<WebRoleInfo, List<String>> urls) {
+public record UpdateRoutes(
+        FabricService fabric, PackageSource packages, Function<WebRoleInfo, List<String>> urls, Supplier<BuildResults> builds) {
+
+    public UpdateRoutes(FabricService fabric, PackageSource packages, Function<WebRoleInfo, List<String>> urls) {
+        this(fabric, packages, urls, () -> BuildResults.NONE);
+    }
 
     public void addTo(Routes routes) {
         FabricErrors.addTo(routes);
@@ -82,11 +92,11 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
         return ChangeParameters.read(change).weakeningSignIn(Boolean.TRUE.equals(weakenSignIn));
     }
 
-    private static UpdateService.Change read(UpdateApi.Change change, Settings body, Call call) {
-        if (!body.secrets().isEmpty()) {
+    static UpdateService.Change read(UpdateApi.Change change, Settings body, Call call) {
+        if (!body.secrets().isEmpty() || (body.build() != null && !body.build().secrets().isEmpty())) {
             ChangeParameters.requireRightToSecrets(call);
         }
-        return ChangeParameters.read(change, body);
+        return ChangeParameters.read(change, body).withBuild(BuildChange.of(BuildRequests.edit(body.build())));
     }
 
     private CompletionStage<Answer<Deployed>> create(UpdateApi.Deploy request, Call call) {
@@ -111,8 +121,17 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
                 .creatingDatabases(Boolean.TRUE.equals(request.createDatabases()));
         IfExists ifExists = ifExists(request.staged(), request.update());
         return usable(request.digest(), call)
-                .thenCompose(digest -> updates(call).deploy(request.name(), digest, ifExists, change))
+                .thenCompose(digest -> withOrigin(change, request, digest, call)
+                        .thenCompose(whole -> updates(call).deploy(request.name(), digest, ifExists, whole)))
                 .thenApply(UpdateRoutes::answer);
+    }
+
+    private CompletionStage<UpdateService.Change> withOrigin(
+            UpdateService.Change change, ConfigApi.DeployStored request, String digest, Call call) {
+        Integer number = request.body().fromBuild();
+        return number == null ? CompletableFuture.completedStage(change)
+                : builds.get().find(call, request.name(), number, digest).thenApply(result -> change.withBuild(new BuildChange(
+                        change.build().edit(), new BuildOrigin(number, result.commit()), result.startRevision())));
     }
 
     private static IfExists ifExists(Boolean staged, Boolean update) {
@@ -149,7 +168,7 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
             return new ConfigApi.Setting(setting.role(), setting.key(), ApiJson.word(setting.source()),
                     hidden || secret != null ? null : setting.value(), hidden, secret);
         }).toList(), config.keys().isEmpty() ? null : config.keys(), volumes.isEmpty() ? null : volumes,
-                images(config.images()), null);
+                images(config.images()), BuildRequests.config(config.build(), masked));
     }
 
     /** Null if there are none. */
@@ -183,7 +202,9 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
         return new UpdateApi.Version(
                 entry.version(), cause, entry.packageDigest(),
                 entry.atMillis(), ApiJson.word(outcome), Masking.text(entry.error(), entry.overrides()),
-                entry.overrides().values().keySet().stream().sorted().toList(), images(images), null, null);
+                entry.overrides().values().keySet().stream().sorted().toList(), images(images),
+                entry.origin().exists() ? entry.origin().number() : null,
+                entry.origin().commit().isEmpty() ? null : entry.origin().commit());
     }
 
     static Answer<Accepted> answer(UpdateService.Accepted accepted) {

@@ -6,6 +6,7 @@ import io.lazuli.api.access.IsolationApi;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.fabric.Fabric;
 import io.lazuli.fabric.api.Backlogs;
+import io.lazuli.fabric.api.BuildResults;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
@@ -146,7 +147,8 @@ public final class NodeFabric implements Service {
             WebUrls urls = node.require(WebUrls.class);
             new DeploymentRoutes(fabric, urls::of, NodeUses.of(node.system()), blobFeeds, FabricService::volumesAtRemoval)
                     .addTo(routes);
-            new UpdateRoutes(fabric, packages, urls::of).addTo(routes);
+            new UpdateRoutes(fabric, packages, urls::of,
+                    () -> node.all(BuildResults.class).stream().findAny().orElse(BuildResults.NONE)).addTo(routes);
             new PackageRoutes(packages, fabric).addTo(routes);
             new JobRoutes(fabric).addTo(routes);
             new RebalanceRoutes(fabric).addTo(routes);

@@ -4,6 +4,8 @@ import io.lazuli.host.ProgramSearch.Need;
 import io.lazuli.host.ProgramSearch.Needs;
 import io.lazuli.host.ProgramSearch.Program;
 import io.lazuli.packing.PackingException;
+import io.lazuli.packing.ProcfileRules;
+import io.lazuli.packing.ProfileWrapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -25,7 +27,8 @@ public final class ProgramNeeds {
     public static Needs of(Path jar, List<Program> programs) throws IOException, InvalidPackageException {
         List<Need> needs = new ArrayList<>();
         try (PackageArchive archive = PackageArchive.open(jar)) {
-            archive.readFolder();
+            boolean profile = archive.readFolder().filter(ProfileWrapper::hasScripts).isPresent()
+                    && archive.rules() == ProcfileRules.HEROKU;
             for (Program role : programs) {
                 List<ShellCalls.Call> calls = ShellCalls.of(role.command());
                 Optional<String> first = ShellCalls.programIn(role.command());
@@ -35,8 +38,11 @@ public final class ProgramNeeds {
                     calls = List.of(new ShellCalls.Call(atTop ? "./" + first.get() : first.get(), true));
                 }
                 for (ShellCalls.Call call : calls.stream().limit(MAX_CALLS_PER_ROLE).toList()) {
+                    // A profile may put any folder of the package on the PATH, and also one of the machine.
                     outside(archive, call.program(), role.searchPath(), MAX_SCRIPTS)
-                            .ifPresent(program -> needs.add(new Need(role.role(), program, role.searchPath(), call.certain())));
+                            .filter(program -> !profile || archive.find(name -> ("/" + name).endsWith("/" + program)).isEmpty())
+                            .map(program -> new Need(role.role(), program, role.searchPath(), call.certain() && !profile))
+                            .ifPresent(needs::add);
                 }
             }
         } catch (PackingException e) {

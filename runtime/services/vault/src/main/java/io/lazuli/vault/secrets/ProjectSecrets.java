@@ -63,7 +63,7 @@ record ProjectSecrets(SecretWriter writer, SecretUsers users, Predicate<String> 
     @Override
     public void remove(String project, String name) {
         requireProject(project);
-        List<String> using = usesOf(name, users.uses(project)).stream().map(SecretApi.Use::deployment).distinct().toList();
+        List<String> using = users.uses(project).stream().filter(use -> use.needs(name)).map(SecretUse::deployment).toList();
         if (!using.isEmpty()) {
             throw new ApiException(409, "SecretInUse", "the secret '" + name + "' is used by " + String.join(", ", using)
                     + "; 'lazuli config " + using.getFirst() + "' shows where, and a staged version counts too");

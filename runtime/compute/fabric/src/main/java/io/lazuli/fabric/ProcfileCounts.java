@@ -1,0 +1,59 @@
+package io.lazuli.fabric;
+
+import io.lazuli.fabric.api.HistoryEntry.Cause;
+import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.UpdateService.Change;
+import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.deployment.Version;
+import io.lazuli.fabric.deployment.VersionSpec;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
+import io.lazuli.host.packages.PackageManifest;
+import io.lazuli.packing.ShellLine;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The counts of a Procfile's lines under Heroku's rules, by which only {@code web} starts by itself. Pure. */
+final class ProcfileCounts {
+
+    private ProcfileCounts() {}
+
+    /**
+     * The counts that are set by hand from now on. A role that runs goes on when it gets these rules, and a rollback to a version
+     * without them starts no line. Counts that are set already need no help, and one would pause a scale rule.
+     */
+    static Overrides kept(Version current, PackageManifest manifest, Cause cause, Change change) {
+        Map<String, Integer> counts = new HashMap<>();
+        for (RoleSpec role : current.roles()) {
+            manifest.role(role.name())
+                    .filter(next -> role.kind() != RoleKind.JOB && next.kind() != RoleKind.JOB)
+                    .filter(next -> !next.options().sizing().scale().isSet() && next.instances() != role.instances())
+                    .filter(next -> isLine(next.options()) ? role.instances() > 0
+                            : cause == Cause.ROLLBACK && isLine(role.options()))
+                    .ifPresent(next -> counts.put(role.name(), role.instances()));
+        }
+        Set<String> byHand = current.overrides().and(change.overrides()).counts().keySet();
+        return change.reset() ? Overrides.NONE : Overrides.ofCounts(counts).withoutCounts(byHand::contains);
+    }
+
+    /** Names the lines that do not start, unless somebody has given them that count. */
+    static List<String> warnings(String deployment, VersionSpec target) {
+        List<String> idle = target.roles().stream()
+                .filter(role -> isLine(role.options()) && role.kind() == RoleKind.WORKER && role.instances() == 0)
+                .filter(role -> !role.scaleRule().isSet() && !target.overrides().counts().containsKey(role.name()))
+                .map(RoleSpec::name).toList();
+        if (idle.isEmpty()) {
+            return List.of();
+        }
+        String role = idle.size() == 1 ? idle.getFirst() : "ROLE";
+        return List.of("as on Heroku, only the Procfile's line 'web' starts by itself, and not '" + String.join("', '", idle)
+                + "'; 'lazuli scale " + deployment + " " + role + "=1' keeps a line running, and 'lazuli run " + deployment + "/"
+                + role + "' runs it once");
+    }
+
+    private static boolean isLine(RoleOptions options) {
+        return ShellLine.followsHeroku(options.command());
+    }
+}

@@ -1,0 +1,162 @@
+package io.lazuli.fabric;
+
+import io.lazuli.fabric.api.BuildChange;
+import io.lazuli.fabric.api.BuildOptions;
+import io.lazuli.fabric.api.BuildOrigin;
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.api.FabricService.InstancePhase;
+import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.HistoryEntry.Cause;
+import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.UpdateService.Accepted;
+import io.lazuli.fabric.api.UpdateService.Change;
+import io.lazuli.fabric.api.UpdateService.Effect;
+import io.lazuli.fabric.api.UpdateStage;
+import io.lazuli.fabric.controller.Controller;
+import io.lazuli.fabric.controller.ControllerReply;
+import io.lazuli.fabric.deployment.DeploymentRequest;
+import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.DesiredCopy;
+import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.deployment.Update;
+import io.lazuli.fabric.deployment.Version;
+import io.lazuli.kernel.Failures;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** Switches to a version that a deployment has or had: by a rollback, by a swap, or by cancelling an update. Keeps no state. */
+record VersionSwitches(ClusterUpdateService updates, FabricActors actors, VolumeChecks volumes, DatabaseBinder databases) {
+
+    CompletionStage<Accepted> rollBack(DeploymentState state, int version, Change change) {
+        String name = state.name();
+        // Whoever repeats an interrupted rollback does not want the bad version back.
+        boolean repeated = version == 0 && state.update()
+                .filter(update -> update.cause() == Cause.ROLLBACK && update.stage() == UpdateStage.ROLLING).isPresent();
+        if (change.withData() && state.update().isPresent() && (version == state.versions().number()
+                || state.versions().history().getLast().dataOfVersion() == 0 || (version == 0 && !repeated))) {
+            throw EarlierData.refused("an update of '" + name + "' is under way, and cancelling it returns no data");
+        }
+        if (repeated) {
+            return updates.resume(name);
+        }
+        if (state.update().isPresent() && (version == 0 || version == state.versions().number())) {
+            return cancel(state, change);
+        }
+        HistoryEntry earlier = state.versions().history().reversed().stream().filter(HistoryEntry::wasLive)
+                .filter(entry -> entry.version() == (version == 0 ? state.versions().previous() : version))
+                .findFirst().orElseThrow(() -> new FabricException(FabricErrorCode.VERSION_NOT_FOUND, "'" + name + "' has no "
+                        + (version == 0 ? "earlier version" : "version " + version) + " that was live; 'lazuli history "
+                        + name + "' lists the versions"));
+        Overrides restored = earlier.overrides()
+                .filter((role, property) -> !property.equals(Overrides.INSTANCES) || state.current().role(role).isEmpty());
+        UnaryOperator<Overrides> basis =
+                current -> restored.complete() ? restored.and(Overrides.ofCounts(current.counts())) : current;
+        return updates.currentOverrides(state).thenCompose(current -> returnTo(state, earlier, basis.apply(current), change));
+    }
+
+    private CompletionStage<Accepted> returnTo(DeploymentState state, HistoryEntry earlier, Overrides basis, Change change) {
+        String digest = earlier.packageDigest();
+        int version = earlier.version();
+        return updates.prepare(state, Cause.ROLLBACK, digest, basis, change).thenCompose(target -> {
+            SignInChanges lost = new SignInChanges(change.weakenSignIn() ? List.of() : state.roles(), target.roles());
+            KeptVolumes kept = new KeptVolumes(state.roles(), target.roles());
+            Overrides overrides = basis.and(lost.keeping()).and(kept.keeping());
+            return volumes.ofRollback(state, version, target.roles(), change.withData()).thenCompose(ofData ->
+                    updates.start(state, Cause.ROLLBACK, digest, current -> overrides, withOrigin(change, earlier.origin()),
+                            change.withData() ? version : 0).thenApply(accepted ->
+                                    accepted.warning(kept(lost, version, "")).warning(kept.warnings()).warning(ofData)));
+        });
+    }
+
+    private static List<String> kept(SignInChanges lost, int version, String further) {
+        return lost.clauses().map(clause -> "in version " + version + " " + clause + "; it keeps its present sign-in by keys"
+                + " that 'lazuli config' shows" + further + ". With --weaken-sign-in it would not").toList();
+    }
+
+    /** The instances that are staged have started without those keys, so they cannot take over. */
+    private CompletionStage<Accepted> replaceKeepingSignIn(
+            DeploymentState state, Version staged, SignInChanges lost, Change change) {
+        // The way back runs no migration.
+        Cause cause = state.versions().history().getLast().cause() == Cause.STAGE ? Cause.SET : Cause.ROLLBACK;
+        Overrides overrides = staged.overrides().and(lost.keeping());
+        BuildOrigin origin = cause == Cause.SET && staged.packageDigest().equals(state.packageDigest()) ? BuildOrigin.NONE
+                : state.versions().originOf(staged.number(), staged.packageDigest());
+        return updates.prepare(state, cause, staged.packageDigest(), overrides, change)
+                .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature())
+                        .thenCompose(level -> updates.preflight(state, cause, checked, change)))
+                .thenCompose(passed -> actors.change(state.name(), new DeploymentRequest.DiscardStaged()))
+                .thenCompose(now -> updates
+                        .start(now, cause, staged.packageDigest(), current -> overrides, withOrigin(change, origin))
+                        .exceptionally(failure -> {
+                            throw Failures.cause(failure) instanceof FabricException refused
+                                    ? new FabricException(refused.code(), refused.getMessage() + ". Version " + staged.number()
+                                            + " is no longer staged; deploy it again")
+                                    : Failures.unchecked(failure);
+                        }))
+                .thenApply(accepted -> accepted.warning(kept(
+                        lost, staged.number(), ". So the instances are replaced step by step, and no version stays staged")));
+    }
+
+    CompletionStage<Accepted> swap(DeploymentState state, Change change) {
+        String name = state.name();
+        Optional<Update> update = state.update();
+        if (update.filter(one -> one.cause() == Cause.SWAP && one.stage() != UpdateStage.REVERTING).isPresent()) {
+            return requireStagedReady(state).thenCompose(ready -> cancel(state, change));
+        }
+        int staged = state.versions().staged().map(Version::number).orElse(0);
+        if (staged == 0 && update.isEmpty()) {
+            throw new FabricException(FabricErrorCode.VERSION_NOT_FOUND,
+                    "'" + name + "' has no staged version; 'lazuli deploy FILE --name " + name + " --staged' makes one");
+        }
+        List<String> lostLogins = databases.checkSwap(state);
+        DeploymentRequest swap = new DeploymentRequest.Swap(change.requestId(), staged, change.policy());
+        List<RoleSpec> next = state.versions().staged().orElse(state.current()).roles();
+        SignInChanges lost = new SignInChanges(state.roles(), next);
+        return requireStagedReady(state).thenCompose(ready -> lost.opensAny() && !change.weakenSignIn()
+                ? replaceKeepingSignIn(state, state.versions().staged().orElseThrow(), lost, change)
+                : updates.ask(name, swap, change).thenApply(accepted -> accepted.warning(lost.warnings()).warning(lostLogins)
+                        .warning(NetworkChanges.warnings(state.roles(), next))));
+    }
+
+    /** One Ready instance of each role is enough: a dead node must not stand in the way back. */
+    private CompletionStage<Void> requireStagedReady(DeploymentState state) {
+        return actors.askController(actors.deadlineNanos(), ControllerReply.Instances.class,
+                replyTo -> new Controller.ListInstances(Optional.of(state.name()), replyTo)).thenAccept(listed -> {
+                    TreeSet<String> lacking = state.desiredCopies().stream().filter(copy -> copy.use() == DesiredCopy.Use.STAGED)
+                            .map(copy -> copy.spec().key().role()).collect(Collectors.toCollection(TreeSet::new));
+                    listed.instances().stream().filter(info -> info.staged() && info.phase() == InstancePhase.READY)
+                            .forEach(info -> lacking.remove(info.key().role()));
+                    if (!lacking.isEmpty()) {
+                        throw new FabricException(FabricErrorCode.UPDATE_CONFLICT, "the staged role '" + lacking.first()
+                                + "' has no Ready instance; 'lazuli ps " + state.name() + " --staged' shows why");
+                    }
+                });
+    }
+
+    private CompletionStage<Accepted> cancel(DeploymentState state, Change change) {
+        Update update = state.update().orElseThrow();
+        int version = update.target().number();
+        boolean serves = update.cause() != Cause.STAGE && update.stage() != UpdateStage.MIGRATING
+                && update.stage() != UpdateStage.REVERTING;
+        SignInChanges lost = new SignInChanges(serves ? update.target().roles() : List.of(), state.roles());
+        if (lost.opensAny() && !change.weakenSignIn()) {
+            throw new FabricException(FabricErrorCode.UPDATE_CONFLICT, "without the update to version " + version + ", "
+                    + lost.clauses().collect(Collectors.joining(", and ")) + "; add --weaken-sign-in to cancel it all the same");
+        }
+        return actors.change(state.name(), new DeploymentRequest.CancelUpdate(change.requestId(), version))
+                .thenApply(changed -> new Accepted(Effect.CANCELLING, version, lost.warnings())
+                        .warning(NetworkChanges.warnings(serves ? update.target().roles() : List.of(), state.roles()))
+                        .warning(VolumeAdmission.warnings(serves ? update.target().roles() : List.of(), state.roles())))
+                .thenCompose(accepted -> volumes.ofUndone(state, version)
+                        .thenApply(hint -> accepted.warning(hint.stream().toList())));
+    }
+
+    private static Change withOrigin(Change change, BuildOrigin origin) {
+        return change.withBuild(new BuildChange(BuildOptions.Edit.NONE, origin, 0));
+    }
+}
