@@ -95,11 +95,11 @@ public final class Packer {
         });
     }
 
-    private interface Work {
+    interface Work {
         Packed by(Packer packer) throws IOException, PackingException;
     }
 
-    private static Packed make(Path scratch, Work work) throws IOException, PackingException {
+    static Packed make(Path scratch, Work work) throws IOException, PackingException {
         Path result = Files.createTempFile(scratch, "lazuli-package-", ".zip");
         try {
             return work.by(new Packer(result));
@@ -144,22 +144,28 @@ public final class Packer {
         if (built.isPresent()) {
             return built.get();
         }
+        selection.note().ifPresent(notes::add);
+        return packFolder(tree, rules, selection.leftOutEnv());
+    }
+
+    Packed packFolder(Tree tree, ProcfileRules rules, boolean leftOutEnv) throws IOException, PackingException {
         TreeCheck.check(tree);
         FoundRoles roles = RoleFinder.find(tree, rules);
         PackedZip.write(tree, result, rules);
-        selection.note().ifPresent(notes::add);
         if (rules == ProcfileRules.PLAIN && roles.origin().equals(Procfile.NAME)) {
             notes.add(Procfile.PLAIN_NOTE);
         }
-        return new Packed(result, true, true, Optional.of(roles.summary()), notes, selection.leftOutEnv());
+        return new Packed(result, true, true, Optional.of(roles.summary()), notes, leftOutEnv);
     }
 
     /** The one jar or WAR of a build is the package, byte for byte. */
     private Optional<Packed> builtPackage(Tree tree) throws IOException, PackingException {
         List<String> paths = RoleFinder.builtFiles(tree);
-        if (paths.isEmpty() || RoleFinder.declared(tree).isPresent()) {
-            return Optional.empty();
-        }
+        return paths.isEmpty() || RoleFinder.declared(tree).isPresent() ? Optional.empty() : onlyPackage(tree, paths);
+    }
+
+    /** The one of these jars and WARs that is a package. */
+    Optional<Packed> onlyPackage(Tree tree, List<String> paths) throws IOException, PackingException {
         if (paths.size() > MAX_BUILT_FILES) {
             throw several(paths.subList(0, MAX_BUILT_FILES));
         }

@@ -62,7 +62,17 @@ public final class RoleFinder {
 
     /** The jars and WARs that a build has made, without those that only accompany them. */
     static List<String> builtFiles(Tree tree) {
-        return BUILD_FOLDERS.stream().flatMap(folder -> tree.list(folder).stream().filter(BUILT.asMatchPredicate())
+        return builtFiles(tree, BUILD_FOLDERS);
+    }
+
+    /** Those of the modules directly below the top. */
+    static List<String> builtFilesOfModules(Tree tree) {
+        return builtFiles(tree,
+                tree.list("").stream().flatMap(module -> BUILD_FOLDERS.stream().map((module + "/")::concat)).toList());
+    }
+
+    private static List<String> builtFiles(Tree tree, List<String> folders) {
+        return folders.stream().flatMap(folder -> tree.list(folder).stream().filter(BUILT.asMatchPredicate())
                 .map(name -> folder + "/" + name)).filter(path -> tree.file(path).isPresent()).toList();
     }
 

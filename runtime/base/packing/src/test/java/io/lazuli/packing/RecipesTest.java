@@ -1,0 +1,202 @@
+package io.lazuli.packing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.packing.recipe.BuildPlan;
+import io.lazuli.packing.recipe.Language;
+import io.lazuli.packing.recipe.PackageMirror;
+import io.lazuli.packing.recipe.Recipes;
+import io.lazuli.packing.recipe.ToolchainNeed;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** In the tables, a semicolon separates files, and an apostrophe stands for a quotation mark. */
+class RecipesTest {
+
+    @TempDir
+    Path directory;
+
+    private Path folder;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+            package.json={'engines': {'node': '22.x'}}                           # 22.4.1   # 20.20.2
+            package.json={'engines': {'node': '>= 18.17 < 21 || ^24'}}           # 24.1.0   # 22.0.0
+            package.json={'engines': {'node': '20'}};.nvmrc=22                   # 20.1.0   # 22.0.0
+            package.json={};.nvmrc=v22.4.1                                       # 22.4.1   # 22.4.2
+            package.json={};.nvmrc=lts/Iron                                      # 20.1.0   # 22.0.0
+            package.json={};.tool-versions=nodejs 22.4                           # 22.4.9   # 22.5.0
+            requirements.txt=;.python-version=3.1                                # 3.1.5    # 3.12.0
+            requirements.txt=;runtime.txt=python-3.11.2                          # 3.11.2   # 3.11.3
+            pyproject.toml=project.requires-python = '>3.11, <4'                 # 3.11.2   # 3.11.0
+            pyproject.toml=project.requires-python = '~=3.10'                    # 3.13.1   # 3.9.9
+            pyproject.toml=project.requires-python = '~= 3.10.2'                 # 3.10.7   # 3.11.0
+            pyproject.toml=project.requires-python = '>=3.9,!=3.11.*'            # 3.12.0   # 3.11.2
+            pyproject.toml=project.requires-python = '==3.12.*'                  # 3.12.4   # 3.13.0
+            pyproject.toml=tool.poetry.dependencies.python = '^3.11'             # 3.12.0   # 3.10.0
+            pom.xml=<!-- <java.version>8</java.version> --><java.version>25</    # 25       # 21.0.4
+            pom.xml=;system.properties=java.runtime.version = 1.8                # 21.0.4   # 7
+            a.csproj='Microsoft.NET.Sdk.Web'<TargetFramework>net8.0</            # 8.0.404  # 10.0.401
+            a.csproj=;global.json={'sdk': {'version': '8.0.201'}}                # 8.0.299  # 8.0.300
+            a.csproj=;global.json={'sdk': {'version': '8.0.201', 'rollForward': 'latestFeature'}} # 8.0.404 # 9.0.100
+            go.mod=go 1.23                                                       # 1.24.1   # 1.19.8
+            Gemfile=;package.json={};.ruby-version=ruby-3.3                      # 3.3.6    # 3.1.2
+            """)
+    void theVersionThatASourceAsksForIsKnownBeforeItsBuild(String files, String fitting, String other) throws Exception {
+        List<ToolchainNeed> needs = plan(Optional.of("make"), split(files)).needs();
+
+        assertTrue(needs.stream().allMatch(need -> need.accepts(fitting)), needs::toString);
+        assertTrue(needs.stream().allMatch(need -> need.mayAccept(fitting.split("\\.", 2)[0])), needs::toString);
+        assertFalse(needs.stream().allMatch(need -> need.accepts(other)), needs::toString);
+        assertFalse(needs.stream().allMatch(need -> need.mayAccept(other)), needs::toString);
+    }
+
+    @Test
+    void filesFromWindowsNameTheSameVersion() throws Exception {
+        assertEquals("Python 3.12 (.python-version)", plan(Optional.of("make"), "requirements.txt=",
+                ".python-version=\uFEFF# ours\r\n\r\n3.12\r\n").needs().getFirst().describe());
+    }
+
+    @Test
+    void anyTextIsAVersionOrIsRefusedByItsFile() throws Exception {
+        Random random = Folders.seeded();
+        List<String> parts =
+                List.of("3", "11", "0", "007", "99999999999", ".", ".", "*", "x", ">=", "<", "~=", "^", "!=", ",", " ", "||", "-", "é");
+        for (int round = 0; round < 300; round++) {
+            String text = random.ints(random.nextInt(9), 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());
+            String file = random.nextBoolean() ? "package.json={\"engines\": {\"node\": \"" + text + "\"}}"
+                    : "pyproject.toml=project.requires-python = \"" + text + "\"";
+            try {
+                ToolchainNeed need = plan(Optional.of("make"), file).needs().getFirst();
+                assertEquals(need.accepts("3.11.0"), need.mayAccept("3.11.0"), file);
+            } catch (PackingException e) {
+                assertTrue(e.getMessage().startsWith(file.split("=", 2)[0] + " asks for "), e.getMessage());
+            }
+        }
+    }
+
+    @Test
+    void versionsAreReadFromWhatToolsPrint() {
+        assertEquals(List.of("8.0"), Language.JAVA.versionsIn("Picked up JAVA_TOOL_OPTIONS: -Xss1m\njavac 1.8.0_392\n"));
+        assertEquals(List.of("10.0.401", "8.0.9"), Language.DOTNET.versionsIn("10.0.401 [/sdk]\nMicrosoft.NETCore.App 8.0.9 [/]"));
+        assertEquals(List.of(), Language.NODE.versionsIn("sh: 1: node: not found"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+            package.json={'scripts': {'start': 'next start', 'build': 'b'}}            # APPLICATION # node_manager='npm'
+            package.json={'scripts': {'start': 'react-scripts start', 'build': 'b'}}   # SITE        # node_script='build'
+            package.json={'scripts': {'start': 's', 'build': 'b'}};next.config.ts=output: 'export' # SITE # is_site='true'
+            package.json={'scripts': {'build': 'b'}};pnpm-lock.yaml=lockfileVersion: '6.0' # SITE    # 'pnpm@8'
+            package.json={'packageManager': 'yarn@4.1.0+sha1.a'};server.js=            # APPLICATION # '@yarnpkg/cli-dist@4.1.0'
+            package.json={'scripts': {'build': 'b'}, 'dependencies': {'nuxt': '4'}}    # APPLICATION # .output/server
+            requirements.txt=;manage.py=;shop/wsgi.py=;package.json={'scripts': {'build': 'b'}} # APPLICATION # 'node python'
+            requirements.txt=;main.py=api = FastAPI();package.json={}                  # APPLICATION # main:api'
+            src/A/A.csproj='Microsoft.NET.Sdk.Web';src/B/B.csproj=                     # APPLICATION # project='src/A/A.csproj'
+            index.html=                                                                # SOURCE      # recipes=''
+            """)
+    void theFilesOfASourceChooseItsRecipe(String files, BuildOutput.Kind kind, String ofScript) throws Exception {
+        BuildPlan plan = plan(Optional.empty(), split(files));
+
+        assertEquals(kind, plan.output().kind());
+        assertTrue(plan.script().contains(ofScript), plan::script);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+            Gemfile=;package.json={};Procfile=web: puma                # there is no recipe for Ruby
+            requirements.txt=;tool.py=                                 # add a Procfile
+            pyproject.toml=[project                                    # pyproject.toml is no valid TOML in line 1
+            package.json={'engines': {'node': 'newest'}}               # package.json asks for Node.js 'newest'
+            a.csproj=<OutputType>Exe</><TargetFramework>net48</        # a.csproj is for net48
+            service.conf=build = [make]                                # 'build' must be one command
+            """)
+    void whatCannotBeBuiltIsRefusedWithItsCause(String files, String cause) {
+        String message = assertThrows(PackingException.class, () -> plan(Optional.empty(), split(files))).getMessage();
+        assertTrue(message.contains(cause), message);
+    }
+
+    @Test
+    void ofASiteOnlyTheOutputIsPacked() throws Exception {
+        Packed site = build("mkdir dist; touch dist/index.html dist/.env \"dist/it's\" dist/Procfile", "index.html=", "key.pem=");
+
+        assertEquals(List.of("service.conf", "site/", "site/Procfile", "site/index.html", "site/it's"), Folders.names(site.file()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "ln -s . dist", "mkdir dist; ln -s ../index.html dist", "mv $PWD $PWD.2; ln -s $PWD.2 $PWD"})
+    void sourcesAreNeverPublishedInThePlaceOfAnOutput(String command) {
+        assertThrows(PackingException.class, () -> build(command, "index.html=", "public/index.html=template"));
+    }
+
+    @Test
+    void aBuildMayCompleteThePublicFolderOfItsSource() throws Exception {
+        assertTrue(Folders.names(build("touch public/bundle.js", "public/index.html=").file()).contains("site/bundle.js"));
+    }
+
+    @Test
+    void aServiceConfWithOnlyACommandLeavesTheRolesToTheProcfile() throws Exception {
+        BuildPlan plan = plan(Optional.empty(), "service.conf=build = \"touch server\"", "Procfile=web: ./server\nseed: ./seed");
+
+        Path file = run(plan).file();
+
+        assertEquals(List.of("Procfile", "server"), Folders.names(file));
+        assertTrue(Packer.serviceConf(file).orElseThrow().contains("instances = 0"));
+    }
+
+    @Test
+    void theOneWarOfSeveralModulesIsThePackage() throws Exception {
+        Path war = Folders.zip(directory, false, "", "WEB-INF/web.xml=");
+        Path library = Folders.zip(directory, false, "", "A.class=");
+
+        Packed packed = build("cp " + war + " web/target/a.war; cp " + library + " core/target/b.jar", "web/target", "core/target");
+
+        assertEquals(-1, Files.mismatch(war, packed.file()));
+    }
+
+    @Test
+    void aMirrorsPasswordStaysTextInTheFilesOfTools() {
+        URI url = URI.create("https://ci:a%3Cb+%22%40@mirror.invalid/all");
+
+        assertTrue(PackageMirror.MAVEN.variables(url).get("LAZULI_MAVEN_SETTINGS").contains("<password>a&lt;b+&quot;@<"));
+        assertEquals("https://mirror.invalid/all/", PackageMirror.NPM.variables(url).get("NPM_CONFIG_REGISTRY"));
+    }
+
+    private static String[] split(String files) {
+        return files.replace('\'', '"').split(";", -1);
+    }
+
+    private BuildPlan plan(Optional<String> command, String... files) throws IOException, PackingException {
+        folder = Folders.write(directory, files);
+        return Recipes.plan(Selection.of(DiskFolder.of(folder), any -> true).tree(), command);
+    }
+
+    private Packed build(String command, String... files) throws Exception {
+        return run(plan(Optional.of(command), files));
+    }
+
+    private Packed run(BuildPlan plan) throws Exception {
+        ProcessBuilder script = new ProcessBuilder("sh", "-c", plan.script()).directory(folder.toFile()).redirectErrorStream(true);
+        Stream.of("HOME", "TMPDIR", BuildPlan.CACHE_VARIABLE).forEach(name -> script.environment().put(name, directory.toString()));
+        Process process = script.start();
+        String log = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), log);
+        return BuiltFolder.pack(folder, plan.output(), directory);
+    }
+}
