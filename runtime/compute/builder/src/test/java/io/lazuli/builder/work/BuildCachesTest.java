@@ -1,0 +1,140 @@
+package io.lazuli.builder.work;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.host.Tenancy;
+import io.lazuli.host.place.NameFiles;
+import io.lazuli.testsupport.TestSeed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BuildCachesTest {
+
+    private static final BuildJob JOB = job("team", 1, 3, false);
+
+    @TempDir
+    Path directory;
+    private BuildNode node;
+
+    @BeforeEach
+    void start() throws IOException {
+        node = new BuildNode(directory, "builds.cache { max-size = 1MiB, max-total = 2MiB }");
+    }
+
+    @Test
+    void aCacheServesOneDeploymentWithOneKindOfTools() throws Exception {
+        assertFalse(findsCache(JOB, "node"));
+        assertFalse(findsCache(job("other", 1, 3, false), "node"));
+        assertFalse(findsCache(job("team", 2, 3, false), "node"));
+        assertFalse(findsCache(job("team", 1, 4, false), "node"));
+        assertTrue(findsCache(JOB, "node"));
+        assertFalse(findsCache(job("team", 1, 3, true), "node"));
+        assertFalse(findsCache(JOB, "buildah"));
+    }
+
+    @Test
+    void aCacheOutlastsItsNodeButNotABootOfTheMachine() throws Exception {
+        UUID boot = UUID.randomUUID();
+        BuildCaches.Lease lease = caches(boot).take(JOB, "node", directory.resolve("lease"), node.log::add);
+        caches(boot).giveBack(lease, 1, true, node.log::add);
+
+        caches(boot).evict(0);
+        assertEquals(1, node.files("caches").size());
+        caches(UUID.randomUUID()).evict(0);
+        assertEquals(List.of(), node.files("caches"));
+    }
+
+    @Test
+    void aCacheGoesWhenItIsOldOrDamagedOrTheDiskRunsLow() throws Exception {
+        findsCache(JOB, "node");
+        node.clock.advanceMillis(Duration.ofDays(15).toMillis());
+        node.executor.sweep();
+        assertFalse(findsCache(JOB, "node"));
+
+        Files.write(node.files("caches").getFirst().resolve("stamp"), new byte[] {0, -1});
+        assertFalse(findsCache(JOB, "node"));
+
+        node.freeBytes = 2 * BuildNode.RESERVE_BYTES;
+        node.executor.sweep();
+        assertEquals(List.of(), node.files("caches"));
+    }
+
+    @Test
+    void aCacheGoesWhenItIsTooLargeOrBuildsKeepFailing() throws Exception {
+        node.script(BuildNode.job(false), "head -c 1500000 /dev/urandom >\"$LAZULI_CACHE_DIR/a\"");
+        assertTrue(node.log.getLast().contains("lazuli.builds.cache.max-size"), node.log.toString());
+
+        for (int kept : new int[] {1, 1, 0}) {
+            BuildExecutorTest.assertFails("code 2", node.script(BuildNode.job(false), "exit 2"));
+            assertEquals(kept, node.files("caches").size());
+        }
+    }
+
+    @Test
+    void aCacheOutlastsTheFirstStartOfItsDeploymentAndGoesWithItsPurge() throws Exception {
+        NameFiles files = new NameFiles(node.data);
+        findsCache(JOB, "node");
+        assertEquals(Set.of("shop"), files.names());
+        files.purge("shop", 3);
+        files.claim("shop", 3);
+        assertTrue(findsCache(JOB, "node"));
+
+        files.purge("shop", 4);
+        assertEquals(List.of(), node.files("caches"));
+    }
+
+    @Test
+    void theMostRecentCachesThatFitAreKept() {
+        Random random = new Random(TestSeed.get());
+        BuildLimits limits = node.executor.limits();
+        for (int round = 0; round < 200; round++) {
+            Map<Integer, CacheStamp> stamps = new HashMap<>();
+            Set<Integer> expected = new HashSet<>();
+            long sumBytes = 0;
+            for (int age = 0; age < 8; age++) {
+                UUID id = new UUID(random.nextLong(), random.nextLong());
+                CacheStamp stamp = new CacheStamp(id, id, random.nextInt(1 << 20), 100 - age, random.nextInt(3));
+                assertEquals(Optional.of(stamp), CacheStamp.parse(stamp.text()));
+                assertEquals(Optional.empty(), CacheStamp.parse(stamp.text().substring(0, random.nextInt(80))));
+                stamps.put(age, stamp);
+                sumBytes += stamp.bytes();
+                if (sumBytes > limits.allCachesBytes()) {
+                    expected.add(age);
+                }
+            }
+            assertEquals(expected, CacheStamp.toEvict(stamps, limits, 0, 100));
+        }
+    }
+
+    private BuildCaches caches(UUID boot) {
+        return new BuildCaches(node.data, new BuildDirectories(node.data), node.executor.limits(), node.clock, boot);
+    }
+
+    private boolean findsCache(BuildJob job, String kind) throws Exception {
+        return ((BuildOutcome.Succeeded<Boolean>) node.run(job, Map.of("a", ""), workspace -> {
+            boolean found = Files.exists(workspace.cache(kind).resolve("kept"));
+            Files.writeString(workspace.cache(kind).resolve("kept"), "1");
+            return found;
+        })).result();
+    }
+
+    private static BuildJob job(String project, long createdAtMillis, long tenure, boolean fresh) {
+        return new BuildJob(new Tenancy(project, "", false), createdAtMillis, "shop", tenure, 1, Map.of(), Map.of(),
+                MirrorAccess.NONE, fresh);
+    }
+}

@@ -1,0 +1,91 @@
+package io.lazuli.builder.work;
+
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.Tenancy;
+import io.lazuli.host.ids.IdSpace;
+import io.lazuli.host.network.NetworkNamespace;
+import io.lazuli.host.network.SandboxNetworks;
+import io.lazuli.kernel.HostPort;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+
+/** Gives each container of a build a network without a link. */
+final class UnlinkedNetworks implements SandboxNetworks, NetworkNamespace {
+
+    @Override
+    public String problem() {
+        return "";
+    }
+
+    @Override
+    public void onChange(Runnable listener) {}
+
+    @Override
+    public CompletionStage<String> tryOne() {
+        return CompletableFuture.completedStage("");
+    }
+
+    @Override
+    public CompletionStage<String> prepare() {
+        return CompletableFuture.completedStage("");
+    }
+
+    @Override
+    public CompletionStage<?> applyPolicy() {
+        return CompletableFuture.completedStage("");
+    }
+
+    @Override
+    public URI gateway() {
+        return URI.create("http://127.0.0.1:1");
+    }
+
+    @Override
+    public NetworkNamespace open(InstanceSpec spec, Set<HostPort> services) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public NetworkNamespace openForBuild(Tenancy tenancy, InstanceKey key, Set<HostPort> mirrors) {
+        return this;
+    }
+
+    @Override
+    public Socket probe(int instancePort, int port, int timeoutMillis) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<String> prefix(List<String> mount) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<String> imagePrefix() throws IOException {
+        return Stream.concat(IdSpace.get().enter().stream(),
+                Stream.of("unshare", "--net")).toList();
+    }
+
+    @Override
+    public String resolverConfiguration() {
+        return "nameserver 127.0.0.11\n";
+    }
+
+    @Override
+    public void serve(int instancePort) {}
+
+    @Override
+    public CompletionStage<?> lost() {
+        return new CompletableFuture<>();
+    }
+
+    @Override
+    public void close() {}
+}
