@@ -36,6 +36,7 @@ public final class Container implements AutoCloseable {
     private final String id = "lazuli-" + UUID.randomUUID();
     private ContainerFiles files;
     private RuntimeConfig config;
+    private boolean buildsImages;
     /** Empty before the start, and if it has ended at once. */
     private Optional<ProcessHandle> program = Optional.empty();
     private Optional<StopSignal> stop = Optional.empty();
@@ -58,6 +59,11 @@ public final class Container implements AutoCloseable {
         return files;
     }
 
+    /** Gives it the further rights that buildah needs. To be called before the start. */
+    public void allowImageBuilds() {
+        buildsImages = true;
+    }
+
     /** Whether it runs as root although it shall not, because the node has no subordinate ids. */
     public boolean lacksItsUser() {
         return !IdSpace.get().hasSubordinateIds() && files.user().uid() != 0;
@@ -70,7 +76,7 @@ public final class Container implements AutoCloseable {
      * @param cgroups which the leader and its descendants have joined, by the names of their controllers
      */
     public void start(ImageLaunch launch, String firstLine, Map<String, Path> cgroups) throws IOException, InterruptedException {
-        config = new RuntimeConfig(launch, files.user(), IdSpace.get().hasSubordinateIds());
+        config = new RuntimeConfig(launch, files.user(), IdSpace.get().hasSubordinateIds(), buildsImages);
         files.mountCgroups(cgroups);
         OomScore.raise(shell.handle());
         shell.run("runc cannot be started", firstLine + "ln -s /proc/self/fd/0 config.json");

@@ -131,6 +131,13 @@ public final class ContainerFiles {
                 ids.hasSubordinateIds() ? "chown -hRP --from=+0 " + owner(user.uid(), user.gid()) + " " + point : ":");
     }
 
+    /** Shows a directory of the node, and gives it to the container's root. What is in it keeps its owners. */
+    public void mountDirectory(String path, Path source) throws IOException {
+        String point = stage(path);
+        shell.run(path + " cannot be mounted", "mkdir " + point,
+                "mount -n --bind " + quote(source.toAbsolutePath()) + " " + point, "chown " + owner(0, 0) + " " + point);
+    }
+
     /**
      * Makes all cgroups read-only, or runc would move the program out of its own. It shows these, because runtimes such as Java
      * size themselves by their limits.

@@ -12,8 +12,10 @@ import java.util.stream.Stream;
  * What runc is told, as JSON of the OCI runtime specification. Pure.
  *
  * @param subordinateIds without them the container has only root, because runc needs that id
+ * @param buildsImages it may then mount within its namespaces. It gets no cgroup namespace, in which it could mount its own group
+ *     and lift its limits
  */
-record RuntimeConfig(ImageLaunch launch, ImageUser user, boolean subordinateIds) {
+record RuntimeConfig(ImageLaunch launch, ImageUser user, boolean subordinateIds, boolean buildsImages) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     /** Those of Docker. They count only in the container's user namespace, which does not own its network. */
@@ -28,9 +30,13 @@ record RuntimeConfig(ImageLaunch launch, ImageUser user, boolean subordinateIds)
     /** They look absent, so that libraries fall back. A filter cannot read the flags of {@code clone3}. */
     private static final List<String> ABSENT_CALLS = List.of("add_key", "bpf", "clone3", "io_uring_enter", "io_uring_register",
             "io_uring_setup", "keyctl", "perf_event_open", "request_key", "syslog", "userfaultfd");
+    /** In a build with only one id they do nothing and succeed, so that packages can be installed. */
+    private static final List<String> ID_CALLS = List.of("chown", "fchown", "fchownat", "lchown", "setgid", "setgroups",
+            "setregid", "setresgid", "setresuid", "setreuid", "setuid");
     private static final int EPERM = 1;
     private static final int ENOSYS = 38;
     private static final long CLONE_NEWUSER = 0x10000000;
+    private static final long CLONE_NEWCGROUP = 0x02000000;
     /** Its sockets belong to no network namespace. */
     private static final long AF_VSOCK = 40;
     private static final long LOW_HALF = 0xFFFFFFFFL;
@@ -43,8 +49,8 @@ record RuntimeConfig(ImageLaunch launch, ImageUser user, boolean subordinateIds)
     String container(String root, String hostname, Map<String, String> binds) {
         List<?> ids = List.of(
                 Map.of("containerID", 0, "hostID", subordinateIds ? 1 : 0, "size", subordinateIds ? IdSpace.IMAGE_IDS : 1));
-        List<?> namespaces =
-                Stream.of("user", "mount", "pid", "ipc", "uts", "cgroup").map(type -> Map.of("type", type)).toList();
+        List<?> namespaces = Stream.of("user", "mount", "pid", "ipc", "uts", "cgroup")
+                .filter(type -> !(buildsImages && type.equals("cgroup"))).map(type -> Map.of("type", type)).toList();
         return json(Map.of("ociVersion", "1.0.2", "root", Map.of("path", root), "hostname", hostname,
                 "process", process(launch.arguments()), "mounts", mounts(binds),
                 "hooks", Map.of("createRuntime", List.of(Map.of("path", "/bin/sh", "args", List.of("sh", "-c", OPEN_PIPES)))),
@@ -57,12 +63,14 @@ record RuntimeConfig(ImageLaunch launch, ImageUser user, boolean subordinateIds)
     }
 
     private Map<String, ?> process(List<String> arguments) {
-        List<String> held = user.uid() == 0 ? CAPABILITIES : List.of();
+        List<String> bounding =
+                buildsImages ? Stream.concat(CAPABILITIES.stream(), Stream.of("CAP_SYS_ADMIN")).toList() : CAPABILITIES;
+        List<String> held = user.uid() == 0 ? bounding : List.of();
         return Map.of("args", arguments, "cwd", launch.workingDirectory(), "noNewPrivileges", true,
                 "env", launch.environment().entrySet().stream().map(one -> one.getKey() + "=" + one.getValue()).toList(),
                 "user", subordinateIds ? Map.of("uid", user.uid(), "gid", user.gid(), "additionalGids", user.groups())
                         : Map.of("uid", 0, "gid", 0),
-                "capabilities", Map.of("bounding", CAPABILITIES, "effective", held, "permitted", held));
+                "capabilities", Map.of("bounding", bounding, "effective", held, "permitted", held));
     }
 
     private List<?> mounts(Map<String, String> binds) {
@@ -82,11 +90,19 @@ record RuntimeConfig(ImageLaunch launch, ImageUser user, boolean subordinateIds)
         return Map.of("destination", path, "type", type, "source", source, "options", List.of(options.split(",")));
     }
 
-    private static Map<String, ?> seccomp() {
-        return Map.of("defaultAction", "SCMP_ACT_ALLOW", "syscalls", List.of(
+    private Map<String, ?> seccomp() {
+        List<Map<String, ?>> rules = new ArrayList<>(List.of(
                 Map.of("names", ABSENT_CALLS, "action", "SCMP_ACT_ERRNO", "errnoRet", ENOSYS),
                 refusal("clone", CLONE_FLAGS_INDEX, CLONE_NEWUSER, CLONE_NEWUSER),
                 refusal("unshare", 0, CLONE_NEWUSER, CLONE_NEWUSER), refusal("socket", 0, LOW_HALF, AF_VSOCK)));
+        if (buildsImages) {
+            rules.add(refusal("clone", CLONE_FLAGS_INDEX, CLONE_NEWCGROUP, CLONE_NEWCGROUP));
+            rules.add(refusal("unshare", 0, CLONE_NEWCGROUP, CLONE_NEWCGROUP));
+        }
+        if (buildsImages && !subordinateIds) {
+            rules.add(Map.of("names", ID_CALLS, "action", "SCMP_ACT_ERRNO", "errnoRet", 0));
+        }
+        return Map.of("defaultAction", "SCMP_ACT_ALLOW", "syscalls", rules);
     }
 
     private static Map<String, ?> refusal(String call, int argument, long mask, long value) {

@@ -1,0 +1,56 @@
+package io.lazuli.packing.dockerfile;
+
+import io.lazuli.packing.image.ImageConfig;
+import io.lazuli.packing.image.ImageLock;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** What the steps of a stage have set so far. */
+final class StageScope {
+
+    final Map<String, String> variables = new HashMap<>();
+    /** The names of those that come from {@code ARG}. A stage passes them on to the stages that are built on it. */
+    final Set<String> arguments = new TreeSet<>();
+    final Set<String> volumes = new TreeSet<>();
+    private String directory = "/";
+
+    static StageScope of(ImageConfig image) {
+        StageScope scope = new StageScope();
+        scope.variables.putAll(image.environment());
+        scope.volumes.addAll(image.volumes());
+        scope.enter(image.workingDirectory());
+        return scope;
+    }
+
+    StageScope copy() {
+        StageScope scope = new StageScope();
+        scope.variables.putAll(variables);
+        scope.arguments.addAll(arguments);
+        scope.volumes.addAll(volumes);
+        scope.directory = directory;
+        return scope;
+    }
+
+    /** {@code ENV} goes before {@code ARG}. */
+    void setArgument(String name, String value) {
+        if (arguments.contains(name) || !variables.containsKey(name)) {
+            arguments.add(name);
+            variables.put(name, value);
+        }
+    }
+
+    void setEnvironment(String name, String value) {
+        arguments.remove(name);
+        variables.put(name, value);
+    }
+
+    void enter(String path) {
+        directory = absolute(path);
+    }
+
+    String absolute(String path) {
+        return ImageLock.normalized(path.startsWith("/") ? path : directory + "/" + path);
+    }
+}

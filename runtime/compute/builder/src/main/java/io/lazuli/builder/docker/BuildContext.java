@@ -1,0 +1,69 @@
+package io.lazuli.builder.docker;
+
+import io.lazuli.packing.dockerfile.BuildahInputs;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A folder of the source, before any step has run. For one thread; blocks. */
+final class BuildContext implements BuildahInputs.Context {
+
+    private final Path top;
+    private final Map<Path, String> digests = new HashMap<>();
+
+    /** @param top a real path */
+    BuildContext(Path top) {
+        this.top = top;
+    }
+
+    /** The real path, if it exists within the folder. */
+    Optional<Path> find(String path) throws IOException {
+        Path named = Path.of(top.toString(), path).normalize();
+        return Files.exists(named) ? Optional.of(named.toRealPath()).filter(real -> real.startsWith(top)) : Optional.empty();
+    }
+
+    @Override
+    public String digestOf(String path) throws IOException {
+        Path start = find(path).orElse(top);
+        if (!digests.containsKey(start)) {
+            digests.put(start, digestOfTree(start));
+        }
+        return digests.get(start);
+    }
+
+    private static String digestOfTree(Path start) throws IOException {
+        MessageDigest digest = sha256();
+        try (Stream<Path> tree = Files.walk(start);
+                OutputStream sink = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
+            for (Path path : tree.sorted().toList()) {
+                boolean regular = Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS);
+                String kind = regular ? Files.size(path) + " " + Files.getPosixFilePermissions(path).size()
+                        : Files.isSymbolicLink(path) ? "link " + Files.readSymbolicLink(path) : "folder";
+                sink.write((start.relativize(path) + "\0" + kind + "\0").getBytes(StandardCharsets.UTF_8));
+                if (regular) {
+                    Files.copy(path, sink);
+                }
+            }
+        }
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

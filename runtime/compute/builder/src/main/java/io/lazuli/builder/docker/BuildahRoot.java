@@ -1,0 +1,95 @@
+package io.lazuli.builder.docker;
+
+import io.lazuli.host.ids.OwnedFiles;
+import io.lazuli.host.image.UnpackedImage;
+import io.lazuli.kernel.ids.SystemTool;
+import io.lazuli.packing.image.ImageConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The files of the container in which buildah runs: copies of it, of a shell and of their libraries, and no more of the node. */
+record BuildahRoot(Path directory) implements UnpackedImage {
+
+    static final String STORAGE = "/storage";
+    /** It has the directories of cache mounts, and so lasts like the storage. */
+    static final String TEMPORARY = "/var/tmp";
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Pattern LIBRARY = Pattern.compile("(?m)(?:^\\s+|=> )(/\\S+)");
+    /** For {@code ADD} with an address. */
+    private static final List<String> PUBLIC_ROOTS =
+            List.of("/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem");
+    private static final Map<String, String> FILES = Map.of(
+            "/etc/passwd", "root:x:0:0::/root:/bin/sh\n", "/etc/group", "root:x:0:\n", "/etc/subuid", "", "/etc/subgid", "",
+            "/etc/containers/registries.conf", "",
+            "/etc/containers/policy.json", """
+                    {"default": [{"type": "reject"}], "transports": {"dir": {"": [{"type": "insecureAcceptAnything"}]},
+                      "containers-storage": {"": [{"type": "insecureAcceptAnything"}]}}}
+                    """,
+            "/etc/containers/containers.conf", """
+                    [containers]
+                    default_capabilities = ["AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "MKNOD",
+                      "NET_BIND_SERVICE", "NET_RAW", "SETFCAP", "SETGID", "SETPCAP", "SETUID", "SYS_CHROOT"]
+                    [network]
+                    network_backend = "netavark"
+                    """,
+            // It looks for this program, but a chroot has no network to set up.
+            "/usr/libexec/podman/netavark", "");
+
+    /** Fills an empty directory. It blocks. */
+    static BuildahRoot write(Buildah buildah, Path directory) throws IOException {
+        BuildahRoot root = new BuildahRoot(directory.toAbsolutePath());
+        // ldd fails for a static program.
+        String linked = SystemTool.run(
+                List.of("/bin/sh", "-c", "ldd \"$0\" /bin/sh || [ $? = 1 ]", buildah.program().toString()), TIMEOUT);
+        Set<String> copied = LIBRARY.matcher(linked).results().map(found -> found.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
+        copied.add("/bin/sh");
+        copied.addAll(PUBLIC_ROOTS);
+        copied.add("/etc/ld.so.cache");
+        for (String path : copied) {
+            if (Files.isReadable(Path.of(path))) {
+                Files.copy(Path.of(path), root.place(path), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        Files.copy(buildah.program(), root.place("/bin/buildah"));
+        for (Map.Entry<String, String> file : FILES.entrySet()) {
+            Files.setPosixFilePermissions(Files.writeString(root.place(file.getKey()), file.getValue()),
+                    PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+        for (String empty : List.of("root", "run", "tmp")) {
+            Files.createDirectories(directory.resolve(empty));
+        }
+        OwnedFiles.chownTree(directory, 0, 0);
+        return root;
+    }
+
+    private Path place(String path) throws IOException {
+        Path file = Path.of(directory.toString(), Path.of(path).normalize().toString());
+        Files.createDirectories(file.getParent());
+        return file;
+    }
+
+    @Override
+    public ImageConfig config() {
+        return new ImageConfig(List.of(), List.of(), Map.of(), "", "", "", List.of(), List.of(), ImageConfig.HealthCheck.NONE);
+    }
+
+    @Override
+    public List<Path> layers() {
+        return List.of(directory);
+    }
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,110 @@
+package io.lazuli.builder.docker;
+
+import io.lazuli.builder.work.BuildFailure;
+import io.lazuli.builder.work.Workspace;
+import io.lazuli.host.ids.IdSpace;
+import io.lazuli.packing.PackingException;
+import io.lazuli.packing.dockerfile.BuildahInputs;
+import io.lazuli.packing.dockerfile.BuildahScript;
+import io.lazuli.packing.image.Blob;
+import io.lazuli.packing.image.ImageException;
+import io.lazuli.packing.image.ImageLock;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes the targets of one build through buildah. For the build's thread; blocks. */
+final class BuildahSession {
+
+    /** Removes the images whose ids begin with no argument. Removing one may take its parents along, so rmi may miss those. */
+    private static final String PRUNE = """
+            unused=
+            for id in $(buildah images --all --quiet --no-trunc); do
+              id=${id#sha256:}
+              for kept; do case $id in "$kept"*) continue 2;; esac; done
+              unused="$unused $id"
+            done
+            [ -z "$unused" ] || buildah rmi --force $unused
+            """;
+    private static final Logger LOG = LoggerFactory.getLogger(BuildahSession.class);
+
+    private final DockerBuild cloud;
+    private final Workspace workspace;
+    private final Buildah buildah;
+    private final LayerCache cache;
+    private final BuildahSandbox sandbox;
+    private final LayerCache.Index cached;
+    private final LayerCache.Index used = LayerCache.Index.empty();
+    private final Map<String, Blob> resultLayers = new HashMap<>();
+
+    BuildahSession(DockerBuild cloud, Workspace workspace) throws IOException {
+        this.cloud = cloud;
+        this.workspace = workspace;
+        buildah = Buildah.find();
+        // Files of other ids, or of another version, are of no use.
+        cache = new LayerCache(workspace.cache("buildah 1." + buildah.minorVersion() + " " + IdSpace.get().users()));
+        cached = cache.takeIndex();
+        sandbox = new BuildahSandbox(workspace, buildah, cache);
+    }
+
+    Map<String, ImageLock.Entry> build(List<DockerTarget> targets)
+            throws IOException, PackingException, ImageException, InterruptedException {
+        if (!IdSpace.get().hasSubordinateIds()) {
+            workspace.say("Warning: all steps run as root, which also owns the files that they make: " + IdSpace.get().problem());
+        }
+        Map<String, BuildahInputs.LocalImage> images = provideImages(targets);
+        List<BuildahScript> scripts = new ArrayList<>();
+        for (DockerTarget target : targets) {
+            scripts.add(target.translate(images, workspace.job().secrets().keySet(), buildah));
+        }
+        BuildahSandbox.handOver(workspace.source());
+        BuildahLog log = new BuildahLog(images, workspace::say);
+        Map<String, ImageLock.Entry> results = new LinkedHashMap<>();
+        for (int i = 0; i < targets.size(); i++) {
+            results.put(targets.get(i).order().name(), buildOne(targets.get(i), scripts.get(i), "localhost/target-" + i, log));
+        }
+        List<String> kept =
+                Stream.concat(log.stepImages().stream(), images.values().stream().map(BuildahInputs.LocalImage::id)).toList();
+        sandbox.run(new BuildahSandbox.Call(PRUNE, kept, Map.of(), Map.of()), line -> LOG.debug("buildah prunes: {}", line));
+        cache.save(new LayerCache.Index(used.images(), resultLayers));
+        return results;
+    }
+
+    private Map<String, BuildahInputs.LocalImage> provideImages(List<DockerTarget> targets)
+            throws IOException, PackingException, ImageException, InterruptedException {
+        Set<String> references = new LinkedHashSet<>();
+        Set<String> inResults = new HashSet<>();
+        for (DockerTarget target : targets) {
+            references.addAll(target.file().images());
+            target.file().baseImage().ifPresent(inResults::add);
+        }
+        return new BaseImages(cloud, workspace, sandbox, cached, used).provide(references, inResults);
+    }
+
+    private ImageLock.Entry buildOne(DockerTarget target, BuildahScript script, String tag, BuildahLog log)
+            throws IOException, ImageException, InterruptedException {
+        workspace.say("Building " + target.order().name() + " with buildah 1." + buildah.minorVersion());
+        script.notes().forEach(workspace::say);
+        int exitCode = sandbox.run(target.prepare(script, tag, workspace), log);
+        if (exitCode != 0) {
+            throw new BuildFailure("a step in the Dockerfile of " + target.order().name() + " has failed with exit code "
+                    + exitCode + "; the log has its reason");
+        }
+        Map<String, Blob> known = new HashMap<>(cached.layers());
+        known.putAll(resultLayers);
+        known.putAll(used.layers());
+        ImageExport.Stored stored =
+                new ImageExport(cloud.store(), cloud.sender(), workspace, sandbox).export(tag, script.volumes(), known);
+        resultLayers.putAll(stored.layers());
+        return stored.entry();
+    }
+}

@@ -1,0 +1,95 @@
+package io.lazuli.builder.docker;
+
+import io.lazuli.api.build.BuildApi;
+import io.lazuli.builder.work.BuildFailure;
+import io.lazuli.builder.work.Workspace;
+import io.lazuli.host.ImageSupport;
+import io.lazuli.host.ids.IdSpace;
+import io.lazuli.packing.PackingException;
+import io.lazuli.packing.dockerfile.BuildahInputs;
+import io.lazuli.packing.dockerfile.BuildahScript;
+import io.lazuli.packing.dockerfile.Dockerfile;
+import io.lazuli.packing.image.ImageException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * One Dockerfile of a build. Methods block.
+ *
+ * @param context a real path in the source
+ * @param contextInside the same as buildah sees it
+ */
+record DockerTarget(BuildApi.Dockerfile order, Dockerfile file, StepVariables variables, Path context, String contextInside) {
+
+    private static final String SOURCE = "/source";
+    /** The command line has applied the user's patterns, and adds a Dockerfile that is not in the context under this name. */
+    private static final String IGNORED = ".lazuli.Dockerfile*\n";
+    /** The container has a filter of system calls already. */
+    private static final String BUILD = "buildah build --pull-never --layers --force-rm --format docker --identity-label=false"
+            + " --security-opt seccomp=unconfined --file " + BuildahScript.DOCUMENTS + "/Dockerfile --ignorefile "
+            + BuildahScript.DOCUMENTS + "/ignore --build-context " + BuildahScript.DOCUMENTS_CONTEXT + "="
+            + BuildahScript.DOCUMENTS + " \"$@\"";
+
+    static DockerTarget read(BuildApi.Dockerfile order, Workspace workspace) throws IOException {
+        Path top = workspace.source().toRealPath();
+        BuildContext source = new BuildContext(top);
+        Path context = source.find(order.context()).filter(Files::isDirectory)
+                .orElseThrow(() -> new BuildFailure("the source has no folder " + ImageException.quote(order.context())));
+        Path path = source.find(order.file()).filter(Files::isRegularFile)
+                .orElseThrow(() -> new BuildFailure("the source has no file " + ImageException.quote(order.file())));
+        if (Files.size(path) > Dockerfile.MAX_BYTES) {
+            throw refusal(order, "it has more than " + (Dockerfile.MAX_BYTES >> 10) + " KiB; move its scripts into files");
+        }
+        Map<String, String> arguments = new HashMap<>(order.args());
+        arguments.putAll(workspace.job().settings());
+        try {
+            Dockerfile file = new Dockerfile(new String(Files.readAllBytes(path), StandardCharsets.UTF_8), order.stage(),
+                    arguments, ImageSupport.UNTRIED.architecture());
+            StepVariables variables = new StepVariables(
+                    file, workspace.job().secrets(), workspace.mirrorVariables(), IdSpace.get().hasSubordinateIds());
+            return new DockerTarget(order, file, variables, context, SOURCE + "/" + top.relativize(context));
+        } catch (PackingException e) {
+            throw refusal(order, e.getMessage());
+        }
+    }
+
+    BuildahScript translate(Map<String, BuildahInputs.LocalImage> images, Set<String> secrets, Buildah buildah)
+            throws IOException {
+        try {
+            return BuildahScript.of(file,
+                    new BuildahInputs(images, secrets, variables.implicit, buildah.minorVersion(), new BuildContext(context)));
+        } catch (PackingException e) {
+            throw refusal(order, e.getMessage());
+        }
+    }
+
+    private static BuildFailure refusal(BuildApi.Dockerfile order, String why) {
+        return new BuildFailure("the Dockerfile of " + order.name() + ": " + why);
+    }
+
+    /** Writes the script's files, and returns the call that builds it. */
+    BuildahSandbox.Call prepare(BuildahScript script, String tag, Workspace workspace) throws IOException {
+        Path documents = workspace.newDirectory("dockerfile");
+        Files.writeString(documents.resolve("Dockerfile"), script.text());
+        Files.writeString(documents.resolve("ignore"), IGNORED);
+        for (Map.Entry<String, String> document : script.documents().entrySet()) {
+            Path path = documents.resolve(document.getKey());
+            Files.createDirectories(path.getParent());
+            Files.writeString(path, document.getValue());
+            if (document.getKey().startsWith(BuildahScript.SCRIPTS)) {
+                Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
+            }
+        }
+        return new BuildahSandbox.Call(variables.script + BUILD,
+                Stream.concat(variables.options.stream(), Stream.of("--tag=" + tag, contextInside)).toList(),
+                variables.environment,
+                Map.of(SOURCE, workspace.source(), BuildahScript.DOCUMENTS, BuildahSandbox.handOver(documents)));
+    }
+}
