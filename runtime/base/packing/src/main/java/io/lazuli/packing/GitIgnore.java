@@ -28,6 +28,8 @@ final class GitIgnore {
     private static final String FILE = ".gitignore";
     /** Only a pattern that ignores everything matches this name. */
     private static final String ANY_NAME = "\0";
+    /** Marks a virtual environment of Python, which works only where it was made. Newer ones ignore themselves. */
+    private static final String VIRTUAL_ENVIRONMENT = "pyvenv.cfg";
     private static final int MAX_NAMED = 5;
     private static final Repository NO_REPOSITORY = new Repository(Collections.emptyNavigableMap(), false);
 
@@ -138,6 +140,10 @@ final class GitIgnore {
             throws IOException, PackingException {
         if (items.isEmpty() && outer.isSubmodule()) {
             warnings.add("The submodule " + path + " is empty; 'git submodule update --init --recursive' fetches it.");
+        }
+        if (!path.isEmpty() && items.containsKey(VIRTUAL_ENVIRONMENT)) {
+            warnings.add("The virtual environment " + path + " is not sent.");
+            return new TreeMap<>();
         }
         Position here = positionIn(items, path, outer).with(items.get(FILE));
         SortedMap<String, Item> kept = new TreeMap<>();

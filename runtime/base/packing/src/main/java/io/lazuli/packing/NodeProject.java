@@ -91,10 +91,10 @@ public final class NodeProject {
                 .filter(name -> !json.path("optionalDependencies").has(name) && !tree.isFolder(MODULES + "/" + name)).toList();
         // Yarn's Plug'n'Play has no such folder.
         if (!missing.isEmpty() && tree.file(".pnp.cjs").isEmpty()) {
-            throw new PackingException(MODULES + (tree.isFolder(MODULES) ? " lacks " : " is missing, with ")
+            throw PackingException.lacksBuild(MODULES + (tree.isFolder(MODULES) ? " lacks " : " is missing, with ")
                     + String.join(", ", missing.subList(0, Math.min(MAX_NAMED, missing.size())))
                     + (missing.size() > MAX_NAMED ? " and " + (missing.size() - MAX_NAMED) + " more" : "") + ", which " + FILE
-                    + " depends on; nothing is installed in the cloud, so run 'npm install' in the folder, and do not name "
+                    + " depends on; use 'lazuli deploy --build', or run 'npm install' in the folder, and do not name "
                     + MODULES + " in " + Selection.IGNORE_FILE);
         }
     }

@@ -63,6 +63,13 @@ public final class PackageDraft {
         return draft;
     }
 
+    public static PackageDraft of(Tree files) {
+        PackageDraft draft = new PackageDraft();
+        draft.confPath = RoleFinder.SERVICE_CONFS.stream().filter(files::isFile).findFirst().orElse(RoleFinder.SERVICE_CONF);
+        draft.tree = files;
+        return draft;
+    }
+
     /** Keeps an archive or layout out of the package, even if a directory above it is added. */
     public void leaveOutArchive(String path) {
         archives.add(path + "/");

@@ -79,7 +79,7 @@ public final class RoleFinder {
     /** The last possibility. All files of a site are public, so it refuses what looks like the sources of a program. */
     static FoundRoles site(Tree tree) throws IOException, PackingException {
         if (tree.file(INDEX).isEmpty()) {
-            throw new PackingException("found no roles: there is no service.conf (at the top or in META-INF/lazuli), "
+            throw PackingException.lacksBuild("found no roles: there is no service.conf (at the top or in META-INF/lazuli), "
                     + "no Procfile, "
                     + "no package.json with a start script, no executable jar or WAR in target/ or build/libs/, and no " + INDEX
                     + advice(tree).map(advice -> "; " + advice).orElse(""));
@@ -87,7 +87,8 @@ public final class RoleFinder {
         Optional<String> sign = NodeProject.of(tree).filter(NodeProject::hasSources).map(any -> NodeProject.FILE)
                 .or(() -> tree.list("").stream().filter(OF_PROGRAM.asMatchPredicate()).findFirst());
         if (sign.isPresent()) {
-            throw new PackingException("found " + INDEX + " beside " + sign.get() + ", so a static site would publish sources; "
+            throw PackingException.lacksBuild("found " + INDEX + " beside " + sign.get()
+                    + ", so a static site would publish sources; "
                     + advice(tree).orElse("build the site and deploy the folder of the result, or add a Procfile")
                     + "; to publish all files, add a service.conf with: roles.web { kind = web, site = \".\" }");
         }
@@ -112,7 +113,8 @@ public final class RoleFinder {
             return Optional.of(built.getFirst() + " has no Main-Class; build one executable jar with all dependencies");
         }
         if (tree.list("").stream().anyMatch(name -> name.equals("pom.xml") || name.startsWith("build.gradle"))) {
-            return Optional.of("nothing is built in the cloud, so build the project first");
+            return Optional.of("build the project first, or let the cloud do that with 'lazuli deploy "
+                    + (tree.isFile("pom.xml") ? "--build'" : "--build-command COMMAND'"));
         }
         return tree.list("").stream().filter(name -> name.matches("(?i)(service\\.conf|procfile|index\\.html?)(\\.txt)?"))
                 .filter(name -> !name.equals(INDEX)).findFirst().map(name -> "'" + name + "' must have exactly such a name")

@@ -1,5 +1,6 @@
 package io.lazuli.packing;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigIncludeContext;
 import com.typesafe.config.ConfigIncluder;
@@ -10,10 +11,13 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigSyntax;
+import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.parser.ConfigDocumentFactory;
 import io.lazuli.kernel.config.ConfigFile;
 import java.io.File;
 import java.net.URL;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The text of a {@code service.conf}. It comes from a stranger, so it sees no files, variables or system properties. */
 public final class ServiceConfText {
@@ -25,6 +29,19 @@ public final class ServiceConfText {
         return ConfigFile.parse(text, ConfigParseOptions.defaults()
                         .setSyntax(ConfigSyntax.CONF).setOriginDescription(origin).setIncluder(new NoIncludes()))
                 .resolve(ConfigResolveOptions.noSystem()).root();
+    }
+
+    /** The keys of each role, by its name. A node checks them. */
+    public static Map<String, Config> roles(String text) throws PackingException {
+        Map<String, Config> roles = new TreeMap<>();
+        try {
+            if (parse(text, RoleFinder.SERVICE_CONF).get("roles") instanceof ConfigObject all) {
+                all.keySet().forEach(name -> roles.put(name, all.toConfig().getConfig(ConfigUtil.quoteString(name))));
+            }
+        } catch (ConfigException e) {
+            throw new PackingException(e.getMessage());
+        }
+        return roles;
     }
 
     /** Sets a key at the top of a valid text. The value is in HOCON. */

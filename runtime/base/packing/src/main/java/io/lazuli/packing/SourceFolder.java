@@ -1,5 +1,6 @@
 package io.lazuli.packing;
 
+import com.typesafe.config.ConfigException;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
@@ -21,8 +23,11 @@ public final class SourceFolder implements Closeable {
 
     public static final String DOCKERFILE = "Dockerfile";
 
-    /** Stands for a Dockerfile that is no file of the context. */
+    /** Stands for a Dockerfile that is no file of the context. The builder keeps it out of the image. */
     private static final String ADDED_DOCKERFILE = ".lazuli.Dockerfile";
+    private static final String MAVEN_RESOURCES = "src/main/resources/";
+    private static final List<String> OUTLINED = Stream.concat(RoleFinder.SERVICE_CONFS.stream(),
+            Stream.of(MAVEN_RESOURCES + JavaArchive.SERVICE_CONF)).toList();
     private static final Pattern WANTED_PATH = Pattern.compile("![^*?\\[\\\\]+");
 
     private final Item.Folder top;
@@ -40,6 +45,16 @@ public final class SourceFolder implements Closeable {
      * @param notes sentences for people
      */
     public record Selected(Tree tree, Optional<String> dockerfile, List<String> notes) {
+
+        /** Puts each into the folder that its key names. */
+        public static Selected join(Map<String, Selected> parts) throws IOException, PackingException {
+            Tree all = new Tree();
+            for (Map.Entry<String, Selected> part : parts.entrySet()) {
+                part.getValue().tree().walk((path, item) -> all.add(part.getKey() + "/" + path, item));
+            }
+            return new Selected(all, Optional.empty(),
+                    parts.values().stream().flatMap(part -> part.notes().stream()).distinct().toList());
+        }
 
         /** @param scratch as for {@link Packer#pack} */
         public Packed pack(Path scratch) throws IOException, PackingException {
@@ -84,6 +99,39 @@ public final class SourceFolder implements Closeable {
         }
     }
 
+    public BuildNeed need() throws IOException {
+        return BuildNeed.of(top);
+    }
+
+    /** The top and the folders that may have a {@code service.conf}, whatever Git ignores. */
+    public Tree outline() throws IOException, PackingException {
+        return Selection.of(top, names -> OUTLINED.stream().anyMatch(path -> path.startsWith(String.join("/", names) + "/")))
+                .tree();
+    }
+
+    public Optional<String> serviceConf() throws IOException, PackingException {
+        Tree outline = outline();
+        return outline.text(
+                RoleFinder.SERVICE_CONFS.stream().filter(outline::isFile).findFirst().orElse(RoleFinder.SERVICE_CONF));
+    }
+
+    /** The text of a file in {@code META-INF/lazuli}, also of one that a build puts there. */
+    public Optional<String> resource(String path) throws IOException, PackingException {
+        Tree outline = outline();
+        return outline.text(outline.isFile(path) || outline.isFile(Procfile.NAME) ? path : MAVEN_RESOURCES + path);
+    }
+
+    /** The name that the application gives its deployment. */
+    public Optional<String> declaredName() throws IOException, PackingException {
+        String text = serviceConf().orElse(resource(JavaArchive.SERVICE_CONF).orElse(""));
+        try {
+            return Optional.ofNullable(ServiceConfText.parse(text, RoleFinder.SERVICE_CONF).unwrapped().get("name"))
+                    .map(String::valueOf);
+        } catch (ConfigException explainedByNode) {
+            return Optional.empty();
+        }
+    }
+
     /** For a recipe or a command. */
     public Selected select() throws IOException, PackingException {
         return select(new DockerIgnore(""));
@@ -121,8 +169,6 @@ public final class SourceFolder implements Closeable {
         String path = tree.resolve(named).filter(tree::isFile).orElse(ADDED_DOCKERFILE);
         if (path.equals(ADDED_DOCKERFILE)) {
             tree.add(path, dockerfile);
-            // The builder reads these patterns, so 'COPY . .' takes neither of the two files.
-            tree.add(path + DockerIgnore.FILE, fileOf(path + "*\n"));
         }
         return new Selected(tree, Optional.of(path), context.notes());
     }

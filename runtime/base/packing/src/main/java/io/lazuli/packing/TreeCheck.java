@@ -50,22 +50,23 @@ final class TreeCheck {
                     + PackingLimits.MAX_TARGET_BYTES + " bytes");
         }
         if (tree.resolve(path).isEmpty()) {
-            throw new PackingException("the symbolic link '" + path + "' (to '" + target
-                    + "') leads out of the package, or in a circle; " + advice(tree, path));
+            throw refusal(tree, path,
+                    "the symbolic link '" + path + "' (to '" + target + "') leads out of the package, or in a circle; ");
         }
     }
 
-    private static String advice(Tree tree, String path) {
+    private static PackingException refusal(Tree tree, String path, String cause) {
         for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
             String folder = path.substring(0, slash);
             if (tree.file(folder + "/pyvenv.cfg").isPresent()) {
-                return "a virtual environment works only where it was made: name '" + folder + "' in " + Selection.IGNORE_FILE
-                        + ", run 'pip install --target vendor -r requirements.txt', and deploy with --set PYTHONPATH=vendor";
+                return PackingException.lacksBuild(cause + "a virtual environment works only where it was made: "
+                        + "use 'lazuli deploy --build', or name '" + folder + "' in " + Selection.IGNORE_FILE
+                        + ", run 'pip install --target vendor -r requirements.txt', and deploy with --set PYTHONPATH=vendor");
             }
         }
-        return Tree.names(path).contains(NodeProject.MODULES)
+        return new PackingException(cause + (Tree.names(path).contains(NodeProject.MODULES)
                 ? "for a part of a workspace, deploy the whole workspace or the folder that 'pnpm deploy' writes, "
                         + "or run 'npm install --install-links'"
-                : "put a copy in its place, or " + IGNORE_IT;
+                : "put a copy in its place, or " + IGNORE_IT));
     }
 }

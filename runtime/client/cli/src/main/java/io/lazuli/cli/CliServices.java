@@ -5,6 +5,7 @@ import io.lazuli.cli.audit.AuditCommands;
 import io.lazuli.cli.backup.BackupCommands;
 import io.lazuli.cli.billing.BillingCommands;
 import io.lazuli.cli.blob.BlobCommand;
+import io.lazuli.cli.build.BuildsCommand;
 import io.lazuli.cli.certs.CertsCommand;
 import io.lazuli.cli.command.CliService;
 import io.lazuli.cli.connect.ConnectCommand;
@@ -69,7 +70,7 @@ public final class CliServices {
             commands(List.of(SyncCommand.class)),
             new WorkflowCli(),
             new DatabaseCli(),
-            commands(List.of(VolumeCommand.class, ImageCommand.class)),
+            commands(List.of(VolumeCommand.class, ImageCommand.class, BuildsCommand.class)),
             commands(List.of(RegistryCommand.class), "registry"),
             commands(List.of(ToolchainCommand.class, MirrorCommand.class), "toolchain", "mirror"),
             commands(List.of(TopCommand.class, EventsCommand.class)),

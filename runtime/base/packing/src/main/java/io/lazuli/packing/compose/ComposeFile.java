@@ -3,9 +3,11 @@ package io.lazuli.packing.compose;
 import com.typesafe.config.ConfigUtil;
 import io.lazuli.packing.ConfText;
 import io.lazuli.packing.PackageDraft;
+import io.lazuli.packing.image.ImageLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +31,7 @@ public final class ComposeFile {
     private final ComposeFolder folder;
     private final MountedFiles files = new MountedFiles();
     private final Map<String, ComposeService> services = new LinkedHashMap<>();
+    private final Map<String, ComposeBuild> builds = new TreeMap<>();
     private final ServiceGraph graph;
     private Optional<String> name = Optional.empty();
 
@@ -55,7 +58,14 @@ public final class ComposeFile {
      */
     public static ComposeFile read(Path file, Map<String, String> environment, List<Path> envFiles, List<String> profiles)
             throws ComposeException {
+        return read(file, environment, envFiles, profiles, true);
+    }
+
+    /** @param build if not, a service with the key {@code build} runs its {@code image} */
+    public static ComposeFile read(Path file, Map<String, String> environment, List<Path> envFiles, List<String> profiles,
+            boolean build) throws ComposeException {
         ComposeFile compose = new ComposeFile(file, environment, envFiles, profiles);
+        compose.readBuilds(build);
         compose.folder.diagnostics().throwIfRefused();
         return compose;
     }
@@ -106,6 +116,33 @@ public final class ComposeFile {
         if (off.size() == all.entries().size()) {
             all.refuse("has none to deploy; add one, or turn one on with --profile");
         }
+    }
+
+    /** Services with the same {@code build} share its image. So do those that only name the tag which it gets. */
+    private void readBuilds(boolean build) {
+        Map<ComposeBuild, String> names = new HashMap<>();
+        Map<String, String> byTag = new HashMap<>();
+        services.values().forEach(service -> folder.diagnostics().attempt(() -> service.source().get("build").ifPresent(key -> {
+            if (build) {
+                String image = names.computeIfAbsent(ComposeBuild.read(key), any -> service.role());
+                byTag.put(tag(service), image);
+                service.useBuiltImage(image);
+            } else if (service.image().isEmpty()) {
+                key.refuse("is the only origin of this image; add 'image', or leave out --no-build");
+            }
+        })));
+        services.values().forEach(service -> Optional.ofNullable(byTag.get(tag(service))).ifPresent(service::useBuiltImage));
+        names.forEach((each, image) -> builds.put(image, each));
+    }
+
+    private String tag(ComposeService service) {
+        return service.image().isEmpty() ? folder.variables().get(PROJECT_NAME) + "-" + service.source().key()
+                : service.image().replaceFirst(":latest$", "");
+    }
+
+    /** The images to build, by the names in their {@link ImageLock#builtReference}. */
+    public Map<String, ComposeBuild> builds() {
+        return Collections.unmodifiableMap(builds);
     }
 
     /** The name of a role, volume or deployment for a name of the file: {@code my_db} gives {@code my-db}. */

@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigUtil;
 import io.lazuli.packing.ConfText;
 import io.lazuli.packing.PackageDraft;
 import io.lazuli.packing.image.ImageException;
+import io.lazuli.packing.image.ImageLock;
 import io.lazuli.packing.image.ImageReference;
 import java.nio.file.Files;
 import java.util.Collection;
@@ -40,7 +41,7 @@ final class ComposeService {
         addAlias(source.key(), source.line());
         source.forEachKey(this::read);
         if (Stream.of("image", "build", "extends", "provider").map(source::get).allMatch(Optional::isEmpty)) {
-            source.refuse("needs the key 'image'");
+            source.refuse("needs the key 'image' or 'build'");
         }
     }
 
@@ -56,7 +57,7 @@ final class ComposeService {
             case "healthcheck" -> ComposeHealth.read(entry, variables).ifPresent(check -> keys.put("health-check", check));
             case "container_name", "hostname" -> addAlias(entry.text(), entry.line());
             case "networks" -> readNetworks(entry);
-            case "depends_on", "links", "profiles", "restart" -> { }
+            case "build", "depends_on", "links", "profiles", "restart" -> { }
             default -> readProcessKey(entry);
         }
     }
@@ -171,6 +172,15 @@ final class ComposeService {
 
     String role() {
         return role;
+    }
+
+    /** Empty if it has only {@code build}. */
+    String image() {
+        return image;
+    }
+
+    void useBuiltImage(String name) {
+        image = ImageLock.builtReference(name);
     }
 
     int replicas() {

@@ -16,7 +16,6 @@ final class UnsupportedKeys {
 
     private static final String SANDBOX = "a service runs in its own sandbox, without rights on the machine; remove this key";
     private static final Map<String, String> REFUSED = byKey(Map.of(
-            "build", "nothing is built in the cloud; build the image, and name it or its archive with 'image' instead",
             "privileged devices device_cgroup_rules gpus pid ipc uts userns_mode cgroup cgroup_parent runtime cap_add "
                     + "credential_spec use_api_socket", SANDBOX,
             "network_mode", "each service has its own network; remove this key, and reach the others by their names",

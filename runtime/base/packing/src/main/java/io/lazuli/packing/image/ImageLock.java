@@ -34,6 +34,8 @@ public record ImageLock(Map<String, Entry> images) {
     public static final String KEY = "image-lock";
     public static final ImageLock NONE = new ImageLock(Map.of());
 
+    /** No registry can have this host. */
+    private static final String BUILT_PREFIX = "lazuli.invalid/";
     private static final Pattern DIGEST = Pattern.compile("sha256:[0-9a-f]{64}");
     private static final Pattern ARCHITECTURE = Pattern.compile("[a-z0-9][a-z0-9_/.-]{0,31}");
     private static final int MAX_ARCHITECTURES = 16;
@@ -61,6 +63,11 @@ public record ImageLock(Map<String, Entry> images) {
 
     public ImageLock {
         images = Collections.unmodifiableMap(new TreeMap<>(images));
+    }
+
+    /** The reference of an image that a build has made under this name. */
+    public static String builtReference(String name) {
+        return BUILT_PREFIX + name;
     }
 
     /** The references that the roles name, sorted, each once. */

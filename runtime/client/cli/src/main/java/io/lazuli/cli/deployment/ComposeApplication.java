@@ -6,6 +6,7 @@ import io.lazuli.cli.image.ArchiveImage;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.packing.PackageDraft;
+import io.lazuli.packing.compose.ComposeBuild;
 import io.lazuli.packing.compose.ComposeException;
 import io.lazuli.packing.compose.ComposeFile;
 import io.lazuli.packing.image.ImageLock;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** A compose file, with the choice of its public service. */
@@ -27,11 +29,13 @@ final class ComposeApplication implements ImageApplication {
     private final boolean keepsWeb;
     private final Optional<ComposeFile.Web> chosen;
 
-    ComposeApplication(Path file, ImageFlags flags, Map<String, String> environment, List<Path> envFiles, Console console) {
+    ComposeApplication(Path file, Application.Request request, Console console) {
+        ImageFlags flags = request.imageFlags();
         this.file = file;
         this.console = console;
         try {
-            compose = ComposeFile.read(file, environment, envFiles, flags.profiles);
+            compose = ComposeFile.read(file, request.environment(), request.overrides().takeEnvFiles(), flags.profiles,
+                    !request.buildFlags().declinesBuild());
         } catch (ComposeException e) {
             throw new CliException(file + " cannot be deployed as it is:\n" + e.getMessage());
         }
@@ -58,7 +62,16 @@ final class ComposeApplication implements ImageApplication {
         return file.toString();
     }
 
-    private Path folder() {
+    Map<String, ComposeBuild> builds() {
+        return compose.builds();
+    }
+
+    @Override
+    public Set<String> builtImages() {
+        return builds().keySet();
+    }
+
+    Path folder() {
         return file.toAbsolutePath().normalize().getParent();
     }
 

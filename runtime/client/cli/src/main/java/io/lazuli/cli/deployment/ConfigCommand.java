@@ -4,6 +4,7 @@ import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.build.BuildText;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Table;
@@ -66,6 +67,9 @@ public final class ConfigCommand extends CloudCommand {
             config.volumes().forEach((role, own) ->
                     own.forEach(volume -> volumes.row(role, volume.name(), volume.path(), Sizes.format(volume.sizeBytes()))));
             settings += "\n\n" + volumes;
+        }
+        if (config.build() != null) {
+            settings += "\n\n" + BuildText.config(config.build());
         }
         if (config.keys() == null) {
             return settings;

@@ -5,6 +5,7 @@ import static io.lazuli.cli.admin.Patience.patiently;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.fabric.Accepted;
+import io.lazuli.api.fabric.BuildConfigChange;
 import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.api.fabric.Deployed;
 import io.lazuli.api.fabric.Deployment;
@@ -15,15 +16,14 @@ import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.api.fabric.UpdateApi.Change;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.deployment.ImageApplication.DefaultName;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
-import io.lazuli.packing.Packer;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "deploy", description = {
     "Deploys an application, or updates a deployment with it, and waits for its instances.",
     "That is a folder, a zip or tar.gz of one, a WAR, an executable jar, or a package with META-INF/lazuli/service.conf.",
-    "It may also be a container image, an archive of one, or a compose file."})
+    "It may also be a container image, an archive of one, or a compose file.",
+    "With --build, or if a folder lacks its libraries or a build, the cloud builds it first."})
 public final class DeployCommand extends UpdateCommand {
 
     private static final Duration CREATION_TIMEOUT = Duration.ofMinutes(1);
@@ -58,6 +59,9 @@ public final class DeployCommand extends UpdateCommand {
     private boolean dryRun;
 
     @Mixin
+    private BuildFlags buildFlags;
+
+    @Mixin
     private ImageFlags imageFlags;
 
     @Mixin
@@ -73,32 +77,26 @@ public final class DeployCommand extends UpdateCommand {
     private SetupOptions setupOptions;
 
     private Optional<Setup> setup = Optional.empty();
-    private Optional<ImageDeployment> images = Optional.empty();
+    private Application application;
 
     @Override
     public Integer call() {
-        images = ImageApplication
-                .find(imageFlags.arguments(source, command), imageFlags, overrides, options().environment(), console())
-                .map(application -> new ImageDeployment(application, imageFlags.registrySecret, this));
-        try {
+        try (Application opened = new Application(this, new Application.Request(imageFlags.arguments(source, command),
+                name, imageFlags, buildFlags, overrides, options().environment()), dryRun)) {
+            application = opened;
             if (dryRun) {
-                return printServiceConf();
+                return printServiceConf(opened.preview());
             }
-            try (LocalPackage local = images.isPresent() ? images.get().pack(name) : LocalPackage.open(source, console())) {
+            if (opened.plannedBuild().isPresent()) {
+                return buildAndDeploy(opened.plannedBuild().get());
+            }
+            try (LocalPackage local = opened.pack()) {
                 return deploy(local);
             }
-        } finally {
-            images.ifPresent(ImageDeployment::close);
         }
     }
 
-    private int printServiceConf() {
-        String conf = images.map(present -> present.preview(name)).orElseGet(() -> {
-            try (LocalPackage local = LocalPackage.open(source, console())) {
-                return LocalPackage.packing(source, () -> Packer.serviceConf(local.file()))
-                        .orElse("# The package has no service.conf, so the cloud gives it the role of its kind.");
-            }
-        });
+    private int printServiceConf(String conf) {
         if (printsJson()) {
             printJson(Map.of("serviceConf", conf));
         } else {
@@ -110,45 +108,77 @@ public final class DeployCommand extends UpdateCommand {
     private int deploy(LocalPackage local) {
         Optional<SetupConf> asked = SetupConf.of(local.file());
         setupOptions.check(asked, local.label());
-        // The setup may have yet to create the project.
-        Supplier<AdminClient> client = asked.isPresent() ? this::adminOfCloud : this::admin;
-        Overrides given = overrides.read(console(), client);
-        images.ifPresent(present -> present.addTo(given));
-        AdminClient admin = client.get();
-        Optional<String> digest = PackageSender.send(admin, console(), local);
+        Overrides given = overrides.read(console(), () -> adminBefore(asked));
+        AdminClient admin = adminBefore(asked);
+        Optional<String> digest = application.store(admin, local, given, told());
         if (digest.isEmpty()) {
             return deployToEarlierRelease(admin, local, given.inQuery(console()));
         }
         SettingWarnings.print(admin, console(), digest::get, overrides.settingKeys());
-        String declared = images.map(ImageDeployment::name).or(() -> Optional.ofNullable(name))
-                .orElseGet(() -> patiently(() -> admin.call(PackageApi.NAME, new PackageApi.OfPackage(digest.get()))).name());
-        boolean named = name != null || !declared.isEmpty();
-        String deployment = named ? declared : local.defaultName();
-        boolean guessed = images.map(present -> !present.mayReplace()).orElseGet(() -> !named && local.isNameGuessed());
-        images.ifPresent(present -> storeImages(present, admin, local));
-        if (guessed) {
-            refuseToReplace(admin, deployment, local);
-        } else if (!staged) {
-            lossCheck.run(admin, console(), deployment, digest.get(), given);
-        }
-        setup = asked.map(conf -> new Setup(this, options(), setupOptions, conf, deployment, digest.get(), local.isSample()));
-        setup.ifPresent(Setup::begin);
+        DefaultName target = application.images().map(ImageDeployment::target).orElseGet(() -> {
+            String declared = name != null ? name
+                    : patiently(() -> admin.call(PackageApi.NAME, new PackageApi.OfPackage(digest.get()))).name();
+            return name != null || !declared.isEmpty()
+                    ? new DefaultName(declared, false) : LocalPackage.defaultName(local.source());
+        });
+        checkLosses(admin, target, local.label(), digest.get(), given);
+        beginSetup(asked, target.name(), local.isSample());
         AdminClient inProject = asked.isPresent() ? admin() : admin;
-        return await(inProject, deployment, submit(inProject, given, deployment, !guessed, digest.get()));
+        return await(inProject, target.name(), submit(inProject, given, target, digest.get(), null));
     }
 
-    /** The cloud has checked the package by now. It may drop it while the layers move, so it is offered again. */
-    private void storeImages(ImageDeployment resolved, AdminClient admin, LocalPackage local) {
-        resolved.storeImages(printsJson() ? console().besideResults() : console());
-        PackageSender.send(admin, console(), local);
-    }
-
-    private Deployed submit(AdminClient admin, Overrides given, String deployment, boolean replace, String digest) {
-        AdminClient patient = createDatabases ? admin.impatient(CREATION_TIMEOUT) : admin;
+    private int buildAndDeploy(PlannedBuild planned) {
+        String deployment = planned.target().name();
+        setupOptions.check(planned.setup(), application.label());
+        Overrides given = overrides.read(console(), () -> adminBefore(planned.setup()));
+        if (planned.target().guessed() && application.isPackedByBuild()) {
+            refuseToReplace(adminBefore(planned.setup()), deployment, application.label());
+        }
+        BuildGuard.check(adminBefore(planned.setup()), deployment, staged, given);
+        beginSetup(planned.setup(), deployment, false);
+        Application.Built built;
         try {
-            return given.send(console(), createDatabases,
-                    (change, body) -> send(patient, ConfigApi.DEPLOY, new ConfigApi.DeployStored(
-                            deployment, policy.addTo(change), staged, replace, digest, createDatabases ? true : null, body)),
+            built = application.runBuild(given, told());
+        } catch (AdminException | CliException e) {
+            setup.ifPresent(Setup::abandon);
+            throw e;
+        }
+        AdminClient admin = admin();
+        DefaultName target = application.images().map(ImageDeployment::target).orElse(planned.target());
+        SettingWarnings.print(admin, console(), built::digest, overrides.settingKeys());
+        checkLosses(admin, target, application.label(), built.digest(), given);
+        BuildGuard.awaitUpdate(admin, console(), deployment);
+        return await(admin, deployment, submit(admin, given, target, built.digest(), built.number()));
+    }
+
+    /** The setup may have yet to create the project. */
+    private AdminClient adminBefore(Optional<SetupConf> asked) {
+        return asked.isPresent() ? adminOfCloud() : admin();
+    }
+
+    private void beginSetup(Optional<SetupConf> asked, String deployment, boolean sample) {
+        setup = asked.map(conf -> new Setup(this, options(), setupOptions, conf, deployment, sample));
+        setup.ifPresent(Setup::begin);
+    }
+
+    private void checkLosses(AdminClient admin, DefaultName target, String label, String digest, Overrides given) {
+        if (target.guessed()) {
+            refuseToReplace(admin, target.name(), label);
+        } else if (!staged) {
+            lossCheck.run(admin, console(), target.name(), digest, given);
+        }
+    }
+
+    /** @param build null unless the package is the result of one */
+    private Deployed submit(AdminClient admin, Overrides given, DefaultName target, String digest, Integer build) {
+        AdminClient patient = createDatabases ? admin.impatient(CREATION_TIMEOUT) : admin;
+        String deployment = target.name();
+        boolean replace = !target.guessed();
+        setup.ifPresent(present -> present.expect(digest));
+        try {
+            return given.send(console(), createDatabases || build != null || !application.change().equals(BuildConfigChange.NONE),
+                    (change, body) -> send(patient, ConfigApi.DEPLOY, new ConfigApi.DeployStored(deployment, policy.addTo(change),
+                            staged, replace, digest, createDatabases ? true : null, body.withBuild(application.change(), build))),
                     change -> send(admin, UpdateApi.DEPLOY,
                             new UpdateApi.Deploy(deployment, policy.addTo(change), staged, replace, digest)));
         } catch (AdminException e) {
@@ -162,6 +192,9 @@ public final class DeployCommand extends UpdateCommand {
 
     private int await(AdminClient admin, String deployment, Deployed deployed) {
         SettingWarnings.print(console(), deployed);
+        if (application.plannedBuild().isEmpty() && !application.change().equals(BuildConfigChange.NONE)) {
+            console().note("'lazuli config " + deployment + "' shows the options that are kept for the next deploy.");
+        }
         try {
             setup.ifPresent(Setup::grant);
             return deployed instanceof Accepted accepted && isUpdate(admin, deployment, accepted)
@@ -174,7 +207,7 @@ public final class DeployCommand extends UpdateCommand {
 
     @Override
     Map<String, JsonNode> conclude(Console told) {
-        images.ifPresent(present -> present.printVolumes(told));
+        application.images().ifPresent(present -> present.printVolumes(told));
         return setup.map(present -> Map.<String, JsonNode>of("setup", present.finish(told))).orElse(Map.of());
     }
 
@@ -192,7 +225,7 @@ public final class DeployCommand extends UpdateCommand {
         if (staged || overrides.setsMemory()) {
             throw new CliException("the cloud's version of Lazuli knows neither --staged nor --memory; upgrade it first");
         }
-        String deployment = name != null ? name : local.defaultName();
+        String deployment = name != null ? name : LocalPackage.defaultName(local.source()).name();
         console().progress("storing " + local.label());
         admin.upload(UpdateApi.DEPLOY, new UpdateApi.Deploy(deployment, change, null, null, null), local.file());
         return awaitCreated(admin, deployment);
@@ -205,9 +238,9 @@ public final class DeployCommand extends UpdateCommand {
                 + "); add '--name " + existing.name() + "' to update it, or choose another --name");
     }
 
-    private static void refuseToReplace(AdminClient admin, String deployment, LocalPackage local) {
+    private static void refuseToReplace(AdminClient admin, String deployment, String label) {
         try {
-            throw wouldReplace(local.label(), admin.call(DeploymentApi.SHOW, new OfDeployment(deployment)));
+            throw wouldReplace(label, admin.call(DeploymentApi.SHOW, new OfDeployment(deployment)));
         } catch (AdminException e) {
             if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
                 throw e;

@@ -14,7 +14,6 @@ import io.lazuli.cli.terminal.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,6 +23,9 @@ import picocli.CommandLine.Parameters;
 @Command(name = "diff", description = "Shows what an update with a package would change, and what was set by hand and stays.")
 public final class DiffCommand extends CloudCommand {
 
+    private static final String PACKAGE = "package";
+    private static final String UNBUILT = "(new build)";
+
     @Parameters(index = "0", paramLabel = "NAME", description = "The deployment.")
     private String name;
 
@@ -32,6 +34,9 @@ public final class DiffCommand extends CloudCommand {
 
     @Parameters(index = "2..*", paramLabel = "COMMAND", description = "After --, the words that replace the image's command.")
     private List<String> command = List.of();
+
+    @Mixin
+    private BuildFlags buildFlags;
 
     @Mixin
     private ImageFlags imageFlags;
@@ -47,16 +52,33 @@ public final class DiffCommand extends CloudCommand {
 
     @Override
     public Integer call() {
-        Optional<ImageDeployment> images = ImageApplication
-                .find(imageFlags.arguments(source, command), imageFlags, overrides, options().environment(), console())
-                .map(application -> new ImageDeployment(application, imageFlags.registrySecret, this));
-        try (LocalPackage local = images.isPresent() ? images.get().pack(name) : LocalPackage.open(source, console())) {
-            Overrides given = overrides.read(console(), this::admin);
-            images.ifPresent(present -> present.addTo(given));
-            return diff(local, given);
-        } finally {
-            images.ifPresent(ImageDeployment::close);
+        try (Application application = new Application(this, new Application.Request(imageFlags.arguments(source, command),
+                name, imageFlags, buildFlags, overrides, options().environment()), false)) {
+            application.plannedBuild().ifPresent(planned -> console().note("A deploy would build " + planned.summary()
+                    + ". This command builds nothing, so it does not know the result's "
+                    + (application.isPackedByBuild() ? "roles." : "ports and volumes.")));
+            if (application.isPackedByBuild()) {
+                return diffWithoutPackage(overrides.read(console(), this::admin));
+            }
+            try (LocalPackage local = application.pack()) {
+                Overrides given = overrides.read(console(), this::admin);
+                application.images().ifPresent(present -> present.addTo(given));
+                return diff(local, given);
+            }
         }
+    }
+
+    /** A build of its own would stop that of a deploy which is under way. */
+    private int diffWithoutPackage(Overrides given) {
+        String live = admin().call(DeploymentApi.SHOW, new OfDeployment(name)).packageDigest();
+        List<UpdateApi.Difference> differences = new ArrayList<>(compare(admin(), live, given).value().differences());
+        differences.addFirst(new UpdateApi.Difference(PACKAGE, live, UNBUILT, false));
+        if (json) {
+            printJson(new UpdateApi.Differences(differences));
+        } else {
+            print(differences);
+        }
+        return 0;
     }
 
     private int diff(LocalPackage local, Overrides given) {
@@ -106,6 +128,7 @@ public final class DiffCommand extends CloudCommand {
     }
 
     private static String shown(String key, String value) {
-        return value == null ? "-" : key.equals("package") ? UpdateWatch.shortDigest(value) : value;
+        return value == null ? "-" : key.equals(PACKAGE) && !value.equals(UNBUILT) ? UpdateWatch.shortDigest(value)
+                : value.replace(ImageDeployment.UNBUILT_DIGEST, UNBUILT);
     }
 }

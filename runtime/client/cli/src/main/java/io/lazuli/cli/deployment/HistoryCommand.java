@@ -3,6 +3,7 @@ package io.lazuli.cli.deployment;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.api.fabric.UpdateApi.History;
+import io.lazuli.cli.build.BuildText;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.image.ImageText;
 import io.lazuli.cli.terminal.Table;
@@ -40,7 +41,10 @@ public final class HistoryCommand extends CloudCommand {
         List<UpdateApi.Version> withImages = history.versions().stream().filter(entry -> entry.images() != null).toList();
         Table images = new Table("VERSION", "ROLE", "IMAGE");
         withImages.forEach(entry -> entry.images().forEach((role, own) -> images.row(entry.version(), role, ImageText.of(own))));
-        return withImages.isEmpty() ? table.toString() : table + "\n\n" + images;
+        List<UpdateApi.Version> built = history.versions().stream().filter(entry -> entry.build() != null).toList();
+        Table builds = new Table("VERSION", "BUILD", "COMMIT");
+        built.forEach(entry -> builds.row(entry.version(), entry.build(), BuildText.shortCommit(entry.commit())));
+        return table + (withImages.isEmpty() ? "" : "\n\n" + images) + (built.isEmpty() ? "" : "\n\n" + builds);
     }
 
     private static String standing(History history, int version) {

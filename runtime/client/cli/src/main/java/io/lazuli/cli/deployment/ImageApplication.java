@@ -13,39 +13,36 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** An application with images, as a command names it. {@link ImageDeployment} makes its package. */
-sealed interface ImageApplication permits SingleImage, ComposeApplication, ImageFolder {
+sealed interface ImageApplication permits SingleImage, ComposeApplication, ImageFolder, DockerfileApplication {
 
     /** @param guessed whether other applications may well get the same name */
     record DefaultName(String name, boolean guessed) {}
 
-    /** It is empty for an application without images. No cloud is asked. */
-    static Optional<ImageApplication> find(ImageFlags.Arguments given, ImageFlags flags, OverrideOptions overrides,
-            Map<String, String> environment, Console console) {
+    /** It is empty for an application without images, and for a Dockerfile. No cloud is asked. */
+    static Optional<ImageApplication> find(Application.Request request, Console console) {
+        ImageFlags.Arguments given = request.given();
+        ImageFlags flags = request.imageFlags();
         Optional<Path> path = Optional.ofNullable(given.source()).filter(LocalPackage::isOwnPath).map(Path::of);
-        boolean compose = path.filter(Files::isRegularFile).filter(ComposeFile::isYaml).isPresent();
-        if (!compose) {
-            flags.refuse(ImageFlags.OF_COMPOSE, "a compose file, as in 'lazuli deploy compose.yaml'");
-            Optional<ImageApplication> single = given.source() == null
-                    ? Optional.of(SingleImage.ofRegistry(flags, given.command()))
-                    : path.flatMap(file -> SingleImage.ofArchive(file, flags, given.command(), console));
-            if (single.isPresent()) {
-                return single;
-            }
+        String purpose = "one image, and '" + given.source() + "' is no archive of one";
+        if (path.filter(Files::isRegularFile).filter(ComposeFile::isYaml).isPresent()) {
+            flags.refuse(ImageFlags.OF_IMAGE, "one image; a compose file takes --web SERVICE:PORT");
+            flags.refuseThoseOfImage(given, purpose);
+            return Optional.of(new ComposeApplication(path.get(), request, console));
         }
-        String purpose = "one image, and '" + given.source() + "' " + (path.isEmpty()
-                ? "is no file; write --image REFERENCE [-- COMMAND] for one of a registry" : "is no archive of one");
-        flags.refuse(ImageFlags.OF_IMAGE, compose ? "one image; a compose file takes --web SERVICE:PORT" : purpose);
-        if (!given.command().isEmpty()) {
-            throw new CliException("a command after -- is only for " + purpose);
-        }
-        return compose
-                ? Optional.of(new ComposeApplication(path.get(), flags, environment, overrides.takeEnvFiles(), console))
-                : path.filter(Files::isDirectory).flatMap(folder -> ImageFolder.of(folder, console));
+        flags.refuse(ImageFlags.OF_COMPOSE, "a compose file, as in 'lazuli deploy compose.yaml'");
+        Optional<ImageApplication> single = given.source() == null
+                ? Optional.of(SingleImage.ofRegistry(flags, given.command()))
+                : path.flatMap(file -> SingleImage.ofArchive(file, flags, given.command(), console));
+        return single.or(() -> {
+            Optional<ImageFolder> folder = path.filter(Files::isDirectory).flatMap(found -> ImageFolder.of(found, console));
+            folder.ifPresent(any -> flags.refuseThoseOfImage(given, purpose));
+            return folder;
+        });
     }
 
     /** For messages. */
@@ -60,6 +57,11 @@ sealed interface ImageApplication permits SingleImage, ComposeApplication, Image
 
     /** The values of its {@code image} keys. */
     List<String> references();
+
+    /** The names of the images that the cloud builds. Each has its {@link ImageLock#builtReference} among the references. */
+    default Set<String> builtImages() {
+        return Set.of();
+    }
 
     /** It is empty for an image of a registry. The caller closes it. */
     Optional<ArchiveImage> archive(String reference);

@@ -2,6 +2,7 @@ package io.lazuli.cli.deployment;
 
 import static io.lazuli.cli.admin.Patience.patiently;
 
+import io.lazuli.api.build.BuildApi;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
@@ -33,10 +34,15 @@ import java.util.stream.Stream;
 /** Makes the package of an application with images, and brings those into the cloud. */
 final class ImageDeployment implements AutoCloseable {
 
+    /** Stands for an image that is not built yet. */
+    static final String UNBUILT_DIGEST = "sha256:" + "0".repeat(64);
+
     private final ImageApplication application;
     private final Console console;
     private final Supplier<AdminClient> admin;
     private final Map<String, ImageOrigin> origins = new TreeMap<>();
+    private final Map<String, ImageLock.Entry> built = new TreeMap<>();
+    private String secretOfBases = "";
     private Optional<Deployment> live = Optional.empty();
     private ImageLock lock = ImageLock.NONE;
     private ImageApplication.DefaultName target;
@@ -58,13 +64,28 @@ final class ImageDeployment implements AutoCloseable {
             throw new CliException("--registry-secret takes a name; store USER:PASSWORD with 'lazuli secret set NAME'");
         }
         List<String> pulled = new ArrayList<>();
-        application.references().forEach(reference -> application.archive(reference)
-                .ifPresentOrElse(archive -> origins.put(reference, archive), () -> pulled.add(reference)));
+        application.builtImages().forEach(image -> built.put(ImageLock.builtReference(image),
+                new ImageLock.Entry(UNBUILT_DIGEST, Map.of("amd64", UNBUILT_DIGEST), List.of(), List.of())));
+        application.references().stream().filter(reference -> !built.containsKey(reference))
+                .forEach(reference -> application.archive(reference)
+                        .ifPresentOrElse(archive -> origins.put(reference, archive), () -> pulled.add(reference)));
         // One password must not reach several registries. With the suffix, a node takes only a secret that names its hosts.
-        boolean several = pulled.stream().map(reference -> RegistryImage.parse(reference).registry()).distinct().count() > 1;
+        boolean several = pulled.stream().map(reference -> RegistryImage.parse(reference).registry()).distinct().count()
+                > (built.isEmpty() ? 1 : 0);
         String scoped = several && !secret.isEmpty() && !secret.contains("@")
                 ? secret + PullApi.FOR_SEVERAL_REGISTRIES : secret;
         pulled.forEach(reference -> origins.put(reference, new RegistryImage(reference, scoped, console)));
+        secretOfBases = scoped;
+    }
+
+    /** For the images from which a build starts. Their registries may be others than those of the pulled images. */
+    String secretOfBases() {
+        return secretOfBases;
+    }
+
+    void useBuilt(Map<String, BuildApi.Image> images) {
+        images.forEach((name, image) -> built.put(ImageLock.builtReference(name),
+                new ImageLock.Entry(image.digest(), image.manifests(), image.volumes(), image.exposedPorts())));
     }
 
     /** Resolves the images, and stores nothing. The name is null unless the command gives one. */
@@ -72,7 +93,7 @@ final class ImageDeployment implements AutoCloseable {
         resolve(name);
         String conf = lock.addedTo(application.serviceConf(live, lock));
         Packed packed = LocalPackage.packing(application.label(),
-                () -> application.files().pack(conf, Path.of(System.getProperty("java.io.tmpdir"))));
+                () -> application.files().pack(conf, LocalPackage.scratch()));
         packed.file().toFile().deleteOnExit();
         packed.notes().forEach(console::note);
         return new LocalPackage(Path.of(name()), packed, false);
@@ -89,7 +110,7 @@ final class ImageDeployment implements AutoCloseable {
                 + beside.keys().stream().map(key -> "# Set by hand: " + key + "\n").collect(Collectors.joining());
     }
 
-    private void resolve(String name) {
+    void resolve(String name) {
         target = name == null ? application.defaultName() : new ImageApplication.DefaultName(name, false);
         AdminClient client = admin.get();
         ImageApi.Support support = found(() -> client.call(ImageApi.SUPPORT), Overrides::isOfEarlierRelease)
@@ -99,7 +120,7 @@ final class ImageDeployment implements AutoCloseable {
         if (target.guessed() && live.isPresent() && !isSameApplication(live.get())) {
             throw DeployCommand.wouldReplace(application.label(), live.get());
         }
-        Map<String, ImageLock.Entry> entries = new TreeMap<>();
+        Map<String, ImageLock.Entry> entries = new TreeMap<>(built);
         origins.forEach((reference, origin) -> entries.put(reference, origin.resolve(client, name(), support)));
         lock = new ImageLock(entries);
     }
@@ -117,7 +138,8 @@ final class ImageDeployment implements AutoCloseable {
 
     /** Whether each live role stays and has one of the images, in any version. */
     private boolean isSameApplication(Deployment existing) {
-        Set<String> repositories = origins.keySet().stream().map(ImageDeployment::repository).collect(Collectors.toSet());
+        Set<String> repositories =
+                application.references().stream().map(ImageDeployment::repository).collect(Collectors.toSet());
         return existing.roles().stream().allMatch(role -> application.succeeds(role.name()) && role.image() != null
                 && repositories.contains(repository(role.image().reference())));
     }
@@ -127,13 +149,13 @@ final class ImageDeployment implements AutoCloseable {
                 .replaceFirst("^(docker\\.io/)?(library/)?", "");
     }
 
-    String name() {
+    private String name() {
         return target.name();
     }
 
     /** Another application may take a guessed name while the layers move. */
-    boolean mayReplace() {
-        return !target.guessed() || live.isPresent();
+    ImageApplication.DefaultName target() {
+        return new ImageApplication.DefaultName(name(), target.guessed() && live.isEmpty());
     }
 
     void addTo(Overrides given) {

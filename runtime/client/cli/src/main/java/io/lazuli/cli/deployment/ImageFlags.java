@@ -76,6 +76,13 @@ final class ImageFlags {
         });
     }
 
+    void refuseThoseOfImage(Arguments given, String purpose) {
+        refuse(OF_IMAGE, purpose);
+        if (!given.command().isEmpty()) {
+            throw new CliException("a command after -- is only for " + purpose);
+        }
+    }
+
     static int port(String text) {
         if (!text.matches("[1-9]\\d{0,4}") || Integer.parseInt(text) > MAX_PORT) {
             throw new CliException("'" + text + "' is no port; give only the number on which the program listens inside");

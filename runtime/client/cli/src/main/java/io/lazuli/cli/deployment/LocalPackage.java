@@ -5,6 +5,7 @@ import io.lazuli.cli.terminal.Console;
 import io.lazuli.packing.Packed;
 import io.lazuli.packing.Packer;
 import io.lazuli.packing.PackingException;
+import io.lazuli.packing.ProcfileRules;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -18,14 +19,14 @@ import java.util.Optional;
 record LocalPackage(Path source, Packed packed, boolean isSample) implements AutoCloseable {
 
     /** Tells what it has found, unless the source is a package already. */
-    static LocalPackage open(String named, Console console) {
+    static LocalPackage open(String named, ProcfileRules rules, Console console) {
         Optional<Path> sample = sample(named, console);
         Path source = sample.orElse(Path.of(named));
         return packing(named, () -> {
             if (Files.isDirectory(source)) {
                 console.progress("packing " + named);
             }
-            Packed packed = Packer.pack(source, Path.of(System.getProperty("java.io.tmpdir")));
+            Packed packed = Packer.pack(source, scratch(), rules);
             if (packed.made()) {
                 packed.file().toFile().deleteOnExit();
                 packed.sentences().forEach(console::note);
@@ -35,6 +36,10 @@ record LocalPackage(Path source, Packed packed, boolean isSample) implements Aut
             }
             return new LocalPackage(source, packed, sample.isPresent());
         });
+    }
+
+    static Path scratch() {
+        return Path.of(System.getProperty("java.io.tmpdir"));
     }
 
     interface Packing<R> {
@@ -91,21 +96,21 @@ record LocalPackage(Path source, Packed packed, boolean isSample) implements Aut
 
     /** For messages. */
     String label() {
+        return label(source);
+    }
+
+    private static String label(Path source) {
         return Objects.toString(source.toAbsolutePath().normalize().getFileName(), "/");
     }
 
     /** Of a deployment. That of a file is without what looks like a version. */
-    String defaultName() {
-        return ProjectName.ofDeployment(Files.isDirectory(source) ? label() : ownName().replaceFirst("-[0-9][0-9a-z.-]*$", ""));
-    }
-
-    /** Whether files of other applications may well have the same default name. */
-    boolean isNameGuessed() {
-        return !Files.isDirectory(source) && !defaultName().equals(ownName());
-    }
-
-    private String ownName() {
-        return label().replaceFirst("(?i)\\.(jar|zip|war|tgz|tar|tar\\.gz)$", "").toLowerCase(Locale.ROOT);
+    static ImageApplication.DefaultName defaultName(Path source) {
+        if (Files.isDirectory(source)) {
+            return new ImageApplication.DefaultName(ProjectName.ofDeployment(label(source)), false);
+        }
+        String own = label(source).replaceFirst("(?i)\\.(jar|zip|war|tgz|tar|tar\\.gz)$", "").toLowerCase(Locale.ROOT);
+        String name = ProjectName.ofDeployment(own.replaceFirst("-[0-9][0-9a-z.-]*$", ""));
+        return new ImageApplication.DefaultName(name, !name.equals(own));
     }
 
     @Override

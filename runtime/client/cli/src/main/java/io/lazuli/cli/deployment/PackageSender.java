@@ -61,7 +61,7 @@ final class PackageSender {
         return Optional.of(digest);
     }
 
-    private static LongConsumer progress(Console console, String name, long totalBytes) {
+    static LongConsumer progress(Console console, String name, long totalBytes) {
         Progress bar = new Progress(console, name, totalBytes);
         AtomicLong shownStep = new AtomicLong();
         console.clearProgress();

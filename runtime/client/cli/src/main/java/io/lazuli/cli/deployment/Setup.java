@@ -37,7 +37,6 @@ final class Setup {
     private final AdminClient cloud;
     private final Console console;
     private final String deployment;
-    private final String digest;
     private final String project;
     private final AccessApi.Identity caller;
     private final boolean exists;
@@ -48,16 +47,15 @@ final class Setup {
     private final List<AccessApi.NewGrant> grants;
     private final Optional<OwnersGroup> owners;
     private final List<String> madeGroups = new ArrayList<>();
+    private String digest = "";
     private boolean madeProject;
     private boolean granted;
 
     /** Reads what the cloud has, and changes nothing. */
-    Setup(CloudCommand command, GlobalOptions global, SetupOptions options, SetupConf asked, String deployment, String digest,
-            boolean sample) {
+    Setup(CloudCommand command, GlobalOptions global, SetupOptions options, SetupConf asked, String deployment, boolean sample) {
         this.cloud = command.adminOfCloud();
         this.console = command.console();
         this.deployment = deployment;
-        this.digest = digest;
         this.sample = sample;
         this.declined = options.declines();
         this.caller = patiently(() -> cloud.call(AccessApi.WHOAMI));
@@ -110,6 +108,11 @@ final class Setup {
             createGroup(mark(), MARK_PREFIX + project);
         }
         owners.filter(group -> group.found().isEmpty()).ifPresent(group -> createGroup(group.name(), group.description()));
+    }
+
+    /** Names the package that the rights are for. That of a build is known only after {@link #begin}. */
+    void expect(String packageDigest) {
+        digest = packageDigest;
     }
 
     /** The cloud has refused the deploy. The project stays, since other commands may use it by now. */

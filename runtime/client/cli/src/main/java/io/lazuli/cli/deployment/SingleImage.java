@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -48,7 +49,7 @@ record SingleImage(String label, String reference, Optional<ArchiveImage> opened
                 Optional.of(archive), flags, command));
     }
 
-    private static void checkPort(ImageFlags flags) {
+    static void checkPort(ImageFlags flags) {
         if (flags.port != null) {
             ImageFlags.port(flags.port);
             if (flags.kind != null && flags.kind != ImageFlags.Kind.WEB) {
@@ -86,15 +87,21 @@ record SingleImage(String label, String reference, Optional<ArchiveImage> opened
 
     @Override
     public String serviceConf(Optional<Deployment> live, ImageLock lock) {
+        return "roles." + kind(live) + " "
+                + role(live, kept -> kept.orElseThrow(() -> askForPort(lock.images().get(reference).exposedPorts()))) + "\n";
+    }
+
+    /** @param defaultPort is given the port of the live role, if there is one */
+    String role(Optional<Deployment> live, Function<Optional<Integer>, Integer> defaultPort) {
         String kind = kind(live);
         Map<String, String> keys = new LinkedHashMap<>(Map.of("kind", kind));
         keys.put("image", ConfigUtil.quoteString(reference));
         if (kind.equals(WEB)) {
             keys.put("port", Optional.ofNullable(flags.port).map(ImageFlags::port)
-                    .or(() -> liveRole(live).map(role -> role.image().port()).filter(port -> port > 0))
-                    .orElseThrow(() -> askForPort(lock.images().get(reference).exposedPorts())).toString());
+                    .orElseGet(() -> defaultPort.apply(liveRole(live).map(role -> role.image().port()).filter(port -> port > 0)))
+                    .toString());
         }
-        return "roles." + kind + " " + ConfText.block(keys) + "\n";
+        return ConfText.block(keys);
     }
 
     private CliException askForPort(List<Integer> exposed) {
@@ -106,7 +113,7 @@ record SingleImage(String label, String reference, Optional<ArchiveImage> opened
         } + " if it serves HTTP there, or else --kind worker or --kind job");
     }
 
-    private String kind(Optional<Deployment> live) {
+    String kind(Optional<Deployment> live) {
         if (flags.kind != null) {
             return flags.kind.name().toLowerCase(Locale.ROOT);
         }

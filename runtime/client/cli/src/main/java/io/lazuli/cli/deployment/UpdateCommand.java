@@ -48,6 +48,11 @@ abstract class UpdateCommand extends CloudCommand {
         return json;
     }
 
+    /** For what people are told, also beside JSON. */
+    final Console told() {
+        return json ? console().besideResults() : console();
+    }
+
     /** Sends a change that can be repeated. */
     final <Q extends Record> int update(String name, Endpoint<Q, Accepted> endpoint, Q change) {
         return update(name, endpoint, change, () -> { });
@@ -66,7 +71,7 @@ abstract class UpdateCommand extends CloudCommand {
 
     /** @param accepted the cloud's answer to the change */
     final int follow(AdminClient admin, String name, Accepted accepted) {
-        Console told = json ? console().besideResults() : console();
+        Console told = told();
         int version = accepted.version();
         String effect = accepted.effect();
         if (effect.equals("unchanged")) {

@@ -2,6 +2,7 @@ package io.lazuli.cli.project;
 
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
+import io.lazuli.cli.deployment.BuildFlags;
 import io.lazuli.cli.deployment.KeyOptions;
 import io.lazuli.cli.deployment.ProjectName;
 import io.lazuli.cli.instance.InstanceLogPrinter;
@@ -9,14 +10,17 @@ import io.lazuli.cli.instance.LogFollower;
 import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.local.LocalNode;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.packing.BuildNeed;
 import io.lazuli.packing.Packer;
 import io.lazuli.packing.PackingException;
+import io.lazuli.packing.SourceFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -57,28 +61,31 @@ public final class DevCommand extends CloudCommand {
     @Mixin
     private KeyOptions keys;
 
+    @Mixin
+    private BuildFlags buildFlags;
+
     private final Set<String> followed = new HashSet<>();
 
     @Override
     public Integer call() throws InterruptedException {
         project = project.toAbsolutePath().normalize();
         if (Files.isRegularFile(project) && project.toString().matches("(?is).*\\.(ya?ml|tar)")) {
-            throw new CliException("dev watches a folder, and builds no images; run 'lazuli deploy " + project
+            throw new CliException("dev watches a folder, and no compose file or archive; run 'lazuli deploy " + project
                     + "' after each change, and 'lazuli logs -f NAME'");
         }
         if (!Files.isDirectory(project)) {
             throw new CliException("there is no folder " + project + "; 'lazuli new NAME' writes a project");
         }
-        return Files.isRegularFile(project.resolve("pom.xml")) ? buildOnChange() : deployOnChange();
+        buildFlags.check();
+        return Files.isRegularFile(project.resolve("pom.xml")) && !buildFlags.asksForBuild() ? buildOnChange() : deployOnChange();
     }
 
     private int deployOnChange() throws InterruptedException {
         if (test) {
-            throw new CliException("--test is for Maven projects, and there is no pom.xml in " + project);
+            throw new CliException(buildFlags.asksForBuild() ? "--test is for builds on this machine; leave out --build"
+                    : "--test is for Maven projects, and there is no pom.xml in " + project);
         }
-        FolderWatch watch = new FolderWatch(project);
-        // A folder that is no application neither starts a cloud nor is watched.
-        requireRoles();
+        FolderWatch watch = watch();
         while (true) {
             if (needsStart() && options().execute("up") != 0) {
                 return 1;
@@ -126,9 +133,15 @@ public final class DevCommand extends CloudCommand {
                 && directory().nodes().stream().map(LocalNode::process).allMatch(Optional::isEmpty);
     }
 
-    private void requireRoles() {
+    /** A folder that is no application neither starts a cloud nor is watched. */
+    private FolderWatch watch() {
         try {
-            Packer.checkRoles(project);
+            boolean built = buildFlags.asksForBuild()
+                    || (!buildFlags.declinesBuild() && SourceFolder.of(project, Map.of()).need() == BuildNeed.REQUIRED);
+            if (!built) {
+                Packer.checkRoles(project);
+            }
+            return new FolderWatch(project, built);
         } catch (PackingException e) {
             throw new CliException(project + ": " + e.getMessage());
         } catch (IOException e) {
@@ -146,6 +159,7 @@ public final class DevCommand extends CloudCommand {
         settings.forEach(setting -> line.add("--set=" + setting));
         envFiles.forEach(file -> line.add("--env-file=" + file));
         line.addAll(keys.arguments());
+        line.addAll(buildFlags.arguments());
         if (createDatabases) {
             line.add("--create-databases");
         }

@@ -16,11 +16,18 @@ final class FolderWatch {
     private static final int MAX_SETTLING_POLLS = 10;
 
     private final Path folder;
+    private final boolean built;
     private Map<String, String> seen;
     private long lookMillis;
 
     FolderWatch(Path folder) {
+        this(folder, false);
+    }
+
+    /** @param built whether only the files count that a build in the cloud gets */
+    FolderWatch(Path folder, boolean built) {
         this.folder = folder;
+        this.built = built;
         this.seen = look();
     }
 
@@ -46,7 +53,7 @@ final class FolderWatch {
     Map<String, String> look() {
         long startNanos = System.nanoTime();
         try {
-            Map<String, String> fingerprints = FolderFingerprints.of(folder);
+            Map<String, String> fingerprints = built ? FolderFingerprints.ofSource(folder) : FolderFingerprints.of(folder);
             fingerprints.keySet()
                     .removeIf(path -> Sources.OF_EDITORS.matcher(path.substring(path.lastIndexOf('/') + 1)).matches());
             return fingerprints;

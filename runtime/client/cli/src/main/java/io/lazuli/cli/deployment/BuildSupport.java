@@ -1,0 +1,63 @@
+package io.lazuli.cli.deployment;
+
+import io.lazuli.api.build.BuildApi;
+import io.lazuli.api.fabric.BuildConfig;
+import io.lazuli.api.fabric.ConfigApi;
+import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Patience;
+import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.terminal.CliException;
+import java.net.HttpURLConnection;
+import java.util.Objects;
+import java.util.function.Function;
+
+/** Asks the cloud whether it builds, and what a deployment remembers of that. */
+final class BuildSupport {
+
+    private final CloudCommand command;
+    private final boolean mayBeOffline;
+    private Boolean supported;
+
+    /** @param mayBeOffline whether a cloud that does not answer counts as a new and empty one */
+    BuildSupport(CloudCommand command, boolean mayBeOffline) {
+        this.command = command;
+        this.mayBeOffline = mayBeOffline;
+    }
+
+    boolean isSupported() {
+        if (supported == null) {
+            supported = ask(admin -> admin.call(BuildApi.LIST_ALL).supported(), false, true);
+        }
+        return supported;
+    }
+
+    void require() {
+        if (!isSupported()) {
+            throw new CliException("the cloud's version of Lazuli knows neither builds nor --heroku; upgrade all nodes first");
+        }
+    }
+
+    BuildConfig remembered(String deployment) {
+        return Objects.requireNonNullElse(
+                ask(admin -> admin.call(ConfigApi.SHOW, new OfDeployment(deployment)).build(), null, null), BuildConfig.NONE);
+    }
+
+    /** It names no project, because a setup may have yet to create that. The deploy meets and explains a lack of rights. */
+    private <R> R ask(Function<AdminClient, R> request, R ifAbsent, R ifUnknown) {
+        try {
+            AdminClient admin = command.adminOfCloud();
+            return mayBeOffline ? request.apply(admin) : Patience.ifReachable(() -> request.apply(admin));
+        } catch (AdminException | CliException e) {
+            int status = e instanceof AdminException refusal ? refusal.status() : 0;
+            if (status == HttpURLConnection.HTTP_NOT_FOUND) {
+                return ifAbsent;
+            }
+            if (mayBeOffline || status == HttpURLConnection.HTTP_FORBIDDEN) {
+                return ifUnknown;
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.lazuli.cli.deployment;
+
+import io.lazuli.api.build.BuildApi;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.build.BuildClient;
+import io.lazuli.cli.build.BuildText;
+import io.lazuli.cli.terminal.Console;
+import io.lazuli.kernel.files.FileDigest;
+import io.lazuli.packing.Packed;
+import io.lazuli.packing.PackingException;
+import io.lazuli.packing.SourceFolder;
+import io.lazuli.packing.Tree;
+import io.lazuli.packing.compose.ComposeBuild;
+import io.lazuli.packing.recipe.Recipes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A build that a deploy needs. Nothing has been sent yet.
+ *
+ * @param method what completes "builds it with ..." for people
+ * @param dockerfiles none for a recipe or a command
+ */
+record PlannedBuild(ImageApplication.DefaultName target, String method, SourceFolder.Selected source,
+        List<BuildApi.Dockerfile> dockerfiles, Optional<SourceFolder.Commit> commit, Optional<SetupConf> setup) {
+
+    /** A command goes before a Dockerfile, and that before a recipe. It refuses what no node could build. */
+    static PlannedBuild ofFolder(ImageApplication.DefaultName target, SourceFolder folder, Optional<String> command)
+            throws IOException, PackingException {
+        Tree outline = folder.outline();
+        Optional<SetupConf> setup = folder.resource(SetupConf.PATH).map(SetupConf::parse);
+        if (command.isEmpty() && Recipes.configuredCommand(outline).isEmpty() && outline.isFile(SourceFolder.DOCKERFILE)) {
+            SourceFolder.Selected context = folder.selectFor(SourceFolder.DOCKERFILE);
+            return new PlannedBuild(target, SourceFolder.DOCKERFILE, context, List.of(new BuildApi.Dockerfile(
+                    DockerfileApplication.IMAGE, ".", context.dockerfile().orElseThrow(), "", Map.of())), folder.commit(), setup);
+        }
+        SourceFolder.Selected source = folder.select();
+        return new PlannedBuild(
+                target, Recipes.plan(source.tree(), command).recipe(), source, List.of(), folder.commit(), setup);
+    }
+
+    /** Each context gets a folder of its own in the source, because each has its own patterns. */
+    static PlannedBuild ofCompose(ImageApplication.DefaultName target, ComposeApplication compose,
+            Map<String, String> environment) throws IOException, PackingException {
+        Map<List<Object>, String> folders = new HashMap<>();
+        Map<String, SourceFolder.Selected> contexts = new TreeMap<>();
+        List<BuildApi.Dockerfile> dockerfiles = new ArrayList<>();
+        for (Map.Entry<String, ComposeBuild> entry : compose.builds().entrySet()) {
+            ComposeBuild build = entry.getValue();
+            String at =
+                    folders.computeIfAbsent(List.of(build.context(), build.dockerfile(), build.inline()), any -> entry.getKey());
+            if (!contexts.containsKey(at)) {
+                SourceFolder folder = SourceFolder.of(build.context(), environment);
+                contexts.put(at, build.inline().isPresent()
+                        ? folder.selectForText(build.inline().get()) : folder.selectFor(build.dockerfile()));
+            }
+            dockerfiles.add(new BuildApi.Dockerfile(
+                    entry.getKey(), at, at + "/" + contexts.get(at).dockerfile().orElseThrow(), build.stage(), build.args()));
+        }
+        return new PlannedBuild(target, "Dockerfile of " + String.join(", ", compose.builds().keySet()),
+                SourceFolder.Selected.join(contexts), dockerfiles, SourceFolder.of(compose.folder(), environment).commit(),
+                Optional.empty());
+    }
+
+    /** Empty if there is no commit. */
+    String commitText() {
+        return commit.map(known -> known.id() + (known.dirty() ? "-dirty" : "")).orElse("");
+    }
+
+    String summary() {
+        return Console.plain(target.name() + " (" + method + ")"
+                + (commit.isEmpty() ? "" : " from commit " + BuildText.shortCommit(commitText()))).replace('\n', ' ');
+    }
+
+    /** Returns the build if it has succeeded. */
+    BuildApi.Build run(AdminClient admin, Console told, BuildApi.Order order) throws IOException, PackingException {
+        source.notes().forEach(told::note);
+        told.progress("packing the source");
+        try (Packed packed = source.pack(LocalPackage.scratch())) {
+            Path file = packed.file();
+            file.toFile().deleteOnExit();
+            told.print("Building " + summary() + " in the cloud.");
+            return new BuildClient(admin, told).run(new BuildApi.Start(target.name(), order), file, FileDigest.of(file),
+                    PackageSender.progress(told, "the source", Files.size(file)));
+        }
+    }
+}
