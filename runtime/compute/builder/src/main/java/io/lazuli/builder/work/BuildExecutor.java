@@ -41,6 +41,8 @@ public final class BuildExecutor {
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(30);
     private static final Duration AGENT_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(30);
+    /** An exception is not logged whole, because its messages may have secrets. */
+    private static final int LOGGED_FRAMES = 8;
     private static final InstanceKey PROBE = new InstanceKey("toolchains", Workspace.ROLE, 0);
 
     private final BuildLimits limits;
@@ -119,7 +121,8 @@ public final class BuildExecutor {
     private <R> R runIn(Workspace workspace, Path directory, Cancellation cancellation, BuildTask<R> task)
             throws IOException, PackingException, InvalidPackageException, InterruptedException {
         boolean succeeded = false;
-        try (DiskGuard guard = new DiskGuard(directory, workspace.host().disk(), limits.diskBytes(), cancellation)) {
+        DiskGuard guard = new DiskGuard(directory, workspace.host().disk(), limits.diskBytes(), cancellation);
+        try (guard) {
             guard.checkFreeSpace();
             guard.start();
             workspace.unpack();
@@ -127,6 +130,10 @@ public final class BuildExecutor {
             cancellation.check();
             succeeded = true;
             return result;
+        } catch (BuildFailure | IOException e) {
+            // A tool may meet a full disk before the guard does.
+            guard.checkFreeSpace();
+            throw e;
         } finally {
             cancellation.forbidInterrupt();
             workspace.close(succeeded);
@@ -142,7 +149,8 @@ public final class BuildExecutor {
             return failure.getMessage();
         }
         String reason = Errors.cut(log.clean(failure.toString()));
-        LOG.warn("The node cannot run {}: {} at {}", job, reason, Stream.of(failure.getStackTrace()).limit(8).toList());
+        LOG.warn("The node cannot run {}: {} at {}", job, reason,
+                Stream.of(failure.getStackTrace()).limit(LOGGED_FRAMES).toList());
         return "the node cannot run it: " + reason;
     }
 

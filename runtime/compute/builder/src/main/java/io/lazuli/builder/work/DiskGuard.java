@@ -96,7 +96,9 @@ final class DiskGuard implements AutoCloseable {
             }
         } catch (IOException | InterruptedException e) {
             LOG.debug("The watch of {} ends", directory, e);
-            cancellation.cancel("the node cannot watch its use of the disk: " + e.getMessage());
+            if (closed.getCount() > 0) {
+                cancellation.cancel("the node cannot watch its use of the disk: " + e.getMessage());
+            }
         }
     }
 

@@ -2,8 +2,8 @@ package io.lazuli.builder.work;
 
 import io.lazuli.host.Exits;
 import io.lazuli.host.network.NetworkNamespace;
+import io.lazuli.packing.BuiltFolder;
 import io.lazuli.packing.Packed;
-import io.lazuli.packing.Packer;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.recipe.BuildPlan;
 import io.lazuli.packing.recipe.Language;
@@ -43,10 +43,15 @@ public final class NodeBuild {
             workspace.say("Using the node's " + String.join(" and ", toolchains) + ".");
         }
         build.runScript(plan.script(), toolchains);
+        return pack(workspace, plan);
+    }
+
+    /** Packs what the plan's script has left in the source. */
+    public static Packed pack(Workspace workspace, BuildPlan plan) throws IOException, PackingException, InterruptedException {
         workspace.reclaim(workspace.source());
         PACKING.lockInterruptibly();
         try {
-            return Packer.pack(workspace.source(), workspace.newDirectory("package"));
+            return BuiltFolder.pack(workspace.source(), plan.output(), workspace.newDirectory("package"));
         } finally {
             PACKING.unlock();
         }
