@@ -33,10 +33,20 @@ public final class RouteTable implements Routes {
         }
     }
 
+    /** An endpoint that becomes a WebSocket, with its handler. */
+    public record WebSocketRoute<Q extends Record>(
+            Endpoint<Q, byte[]> endpoint, BiFunction<Q, Call, CompletionStage<Duplex>> handler) {
+
+        public CompletionStage<Duplex> open(RawRequest raw, Call call) {
+            return handler.apply(endpoint.read(raw), call);
+        }
+    }
+
     /** A feed with what samples it. */
     public record Source<T extends Record>(Feed<T> feed, Supplier<CompletionStage<T>> sample) {}
 
     private final List<Route<?, ?>> routes = new CopyOnWriteArrayList<>();
+    private final List<WebSocketRoute<?>> webSockets = new CopyOnWriteArrayList<>();
     private final Set<String> taken = ConcurrentHashMap.newKeySet();
     private final List<Source<?>> sources = new CopyOnWriteArrayList<>();
     private final Map<Class<?>, Function<Throwable, ApiException>> explanations = new ConcurrentHashMap<>();
@@ -46,15 +56,26 @@ public final class RouteTable implements Routes {
 
     @Override
     public <Q extends Record, R> void answer(Endpoint<Q, R> endpoint, BiFunction<Q, Call, CompletionStage<Answer<R>>> handler) {
-        requireOpen(endpoint);
-        if (!taken.add(endpoint.toString().replaceAll("\\{\\w+}", "{}"))) {
-            throw new IllegalArgumentException(endpoint + " is served twice");
-        }
+        claim(endpoint);
         routes.add(new Route<>(endpoint, (request, call) -> handler.apply(request, call).thenCompose(answer ->
                 endpoint.permission() != Permission.NONE && answer.reply() instanceof Filtered<?> all
                         ? filtered(all, call.caller(), call.project())
                                 .thenApply(visible -> new Answer<>(answer.status(), endpoint.reply().cast(visible)))
                         : CompletableFuture.completedStage(answer))));
+    }
+
+    @Override
+    public <Q extends Record> void serveWebSocket(
+            Endpoint<Q, byte[]> endpoint, BiFunction<Q, Call, CompletionStage<Duplex>> handler) {
+        claim(endpoint);
+        webSockets.add(new WebSocketRoute<>(endpoint, handler));
+    }
+
+    private void claim(Endpoint<?, ?> endpoint) {
+        requireOpen(endpoint);
+        if (!taken.add(endpoint.toString().replaceAll("\\{\\w+}", "{}"))) {
+            throw new IllegalArgumentException(endpoint + " is served twice");
+        }
     }
 
     @Override
@@ -115,7 +136,12 @@ public final class RouteTable implements Routes {
     }
 
     public List<Endpoint<?, ?>> endpoints() {
-        return routes.stream().<Endpoint<?, ?>>map(Route::endpoint).toList();
+        return Stream.<Endpoint<?, ?>>concat(
+                routes.stream().map(Route::endpoint), webSockets.stream().map(WebSocketRoute::endpoint)).toList();
+    }
+
+    public List<WebSocketRoute<?>> webSockets() {
+        return List.copyOf(webSockets);
     }
 
     public List<Source<?>> sources() {

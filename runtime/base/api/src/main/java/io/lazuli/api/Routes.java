@@ -32,6 +32,12 @@ public interface Routes {
      */
     <Q extends Record, R> void answer(Endpoint<Q, R> endpoint, BiFunction<Q, Call, CompletionStage<Answer<R>>> handler);
 
+    /**
+     * Serves an endpoint that becomes a WebSocket, which ends with its caller's right. The server first reads when it has handed
+     * the request to the audit log, and the WebSocket is open.
+     */
+    <Q extends Record> void serveWebSocket(Endpoint<Q, byte[]> endpoint, BiFunction<Q, Call, CompletionStage<Duplex>> handler);
+
     /** Adds events to {@code /live}. The server takes samples while a client listens, one at a time. */
     <T extends Record> void publish(Feed<T> feed, Supplier<CompletionStage<T>> sample);
 

@@ -19,6 +19,7 @@ import io.lazuli.cli.distribution.DistributionCommands;
 import io.lazuli.cli.doctor.DoctorCommands;
 import io.lazuli.cli.entity.EntityCommands;
 import io.lazuli.cli.events.EventsCommand;
+import io.lazuli.cli.exec.ExecCommand;
 import io.lazuli.cli.identity.IdentityCli;
 import io.lazuli.cli.image.ImageCommand;
 import io.lazuli.cli.install.InitCommand;
@@ -62,7 +63,7 @@ public final class CliServices {
             commands(JobCommands.ALL),
             commands(EntityCommands.ALL),
             commands(ProjectCommands.ALL),
-            commands(List.of(RestartCommand.class, LogsCommand.class, ConnectCommand.class)),
+            commands(List.of(RestartCommand.class, LogsCommand.class, ExecCommand.class, ConnectCommand.class)),
             commands(List.of(RemoveCommand.class)),
             commands(List.of(AccountCommand.class)),
             commands(List.of(QueueCommand.class)),

@@ -3,6 +3,7 @@ package io.lazuli.cli;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.exec.ExecCommand;
 import io.lazuli.cli.job.RunCommand;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
@@ -43,6 +44,8 @@ final class Failure {
         if (!json) {
             if (e instanceof UnmatchedArgumentException && e.getCommandLine().getCommand() instanceof RunCommand) {
                 console.note("Write -- before the arguments of the job.");
+            } else if (e instanceof UnmatchedArgumentException && e.getCommandLine().getCommand() instanceof ExecCommand) {
+                console.note("Write -- before the command.");
             }
             console.note("'" + e.getCommandLine().getCommandSpec().qualifiedName() + " --help' shows what is possible.");
         }

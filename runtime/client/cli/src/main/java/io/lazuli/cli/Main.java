@@ -10,6 +10,7 @@ import io.lazuli.cli.context.ContextChoice;
 import io.lazuli.cli.context.ContextFile;
 import io.lazuli.cli.context.Contexts;
 import io.lazuli.cli.distribution.BuildVersion;
+import io.lazuli.cli.exec.ExecCommand;
 import io.lazuli.cli.job.RunCommand;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.InstalledNode;
@@ -25,6 +26,7 @@ import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,7 +97,7 @@ public final class Main implements Runnable, GlobalOptions {
     }
 
     public static void main(String[] arguments) {
-        Console console = new Console(
+        Console console = new Console(System.in,
                 System.out, System.err, Boolean.getBoolean("lazuli.terminal"), Integer.getInteger("lazuli.columns", DEFAULT_COLUMNS));
         int exitCode = InputText.problemOfArguments(arguments).map(new Failure(console, arguments)::misunderstood)
                 .orElseGet(() -> run(console, arguments));
@@ -125,7 +127,7 @@ public final class Main implements Runnable, GlobalOptions {
         return new Main(services, console, environment).commandLine(arguments).setOut(console.writer())
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 // The arguments of a job reach it as they are.
-                .setExpandAtFiles(!List.of(arguments).contains(RunCommand.NAME))
+                .setExpandAtFiles(Collections.disjoint(List.of(arguments), List.of(RunCommand.NAME, ExecCommand.NAME)))
                 .setParameterExceptionHandler((e, args) -> failure.misunderstood(e))
                 .setExecutionExceptionHandler((e, command, result) -> failure.failed(e))
                 .setExecutionStrategy(Main::executeParsed)

@@ -56,6 +56,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
@@ -405,6 +406,15 @@ final class ClusterFabricService implements FabricService {
                         .thenCompose(located -> actors.ask(located.agent(), (ActorRef<NodeAgentProtocol.LogPage> replyTo) ->
                                 new NodeAgentProtocol.ReadLog(instance, offset, maxBytes, replyTo, state.tenure().number()))))
                 .thenApply(page -> new LogText(page.key(), page.nextOffset(), page.text())));
+    }
+
+    @Override
+    public CompletionStage<Address> locate(InstanceKey instance) {
+        long deadline = asking.deadlineNanos();
+        return answering(instance.deployment(), () -> actors.existing(deadline, instance.deployment())
+                .thenCompose(state -> actors.askController(
+                        deadline, ControllerReply.Located.class, replyTo -> new Controller.Locate(instance, replyTo)))
+                .thenApply(located -> located.agent().path().address()));
     }
 
     private CompletionStage<List<InstanceInfo>> instancesKnown(long deadlineNanos, Optional<String> deployment) {

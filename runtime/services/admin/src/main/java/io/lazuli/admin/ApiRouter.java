@@ -120,6 +120,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
         addService(new RouteTable.Route<>(AccessApi.WHOAMI, (request, call) ->
                 CompletableFuture.completedStage(new Answer<>(200, ((HttpCall) call).requestContext().identity()))));
         addTunnels(parts.tunnels());
+        services.webSockets().forEach(route -> addWebSocket(route, parts.tunnels()));
         services.routes().forEach(this::addService);
         addRefusals();
     }
@@ -188,6 +189,13 @@ final class ApiRouter implements Handler<HttpServerRequest> {
         endpoint(TunnelApi.OPEN).handler(step(context -> {
             HttpCall call = callOf(context, Answers.NO_TIMEOUT);
             tunnels.open(context, TunnelApi.OPEN.read(call), call, recorder).onFailure(failure -> answers.fail(context, failure));
+        }));
+    }
+
+    private void addWebSocket(RouteTable.WebSocketRoute<?> route, Tunnels tunnels) {
+        endpoint(route.endpoint()).handler(step(context -> {
+            HttpCall call = callOf(context, Answers.NO_TIMEOUT);
+            tunnels.open(context, () -> route.open(call, call), recorder).onFailure(failure -> answers.fail(context, failure));
         }));
     }
 

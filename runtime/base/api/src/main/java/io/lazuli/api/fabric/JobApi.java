@@ -44,7 +44,7 @@ public final class JobApi {
 
     /**
      * @param state such as {@code Running} or {@code Succeeded}
-     * @param trigger {@code Manual}, {@code Schedule} or {@code Update}
+     * @param trigger {@code Manual}, {@code Schedule}, {@code Update} or {@code Interactive}
      * @param log only in the reply of {@link #READ}
      */
     public record Run(

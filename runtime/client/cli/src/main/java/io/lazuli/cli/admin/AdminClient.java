@@ -121,6 +121,10 @@ public final class AdminClient {
     /** @param contentType empty if there is no body */
     private record Outgoing(String method, String path, BodyPublisher body, String contentType, Attempts attempts) {}
 
+    private interface Handshake<T> {
+        T open(HttpClient http, HttpRequest request) throws IOException, InterruptedException;
+    }
+
     private record Fixed(String text) implements RenewedToken {
 
         @Override
@@ -339,14 +343,21 @@ public final class AdminClient {
 
     /** Opens one connection to a private port. It fails as {@link #call} does. */
     public TunnelConnection connect(TunnelApi.OfPort port) {
-        return renewingToken(() -> connectOnce(naming(TunnelApi.OPEN.uri(port))));
+        return renewingToken(() -> connectOnce(naming(TunnelApi.OPEN.uri(port)), TunnelConnection::new));
     }
 
-    private TunnelConnection connectOnce(String path) {
+    /** Opens a WebSocket of {@link io.lazuli.api.shell.ShellApi}. It fails as {@link #call} does. */
+    public <Q extends Record> ShellConnection openShell(Endpoint<Q, byte[]> endpoint, Q request) {
+        String path = endpoint.uri(request);
+        guard.ifPresent(present -> present.check(endpoint.method(), path));
+        return renewingToken(() -> connectOnce(naming(path), ShellConnection::new));
+    }
+
+    private <T> T connectOnce(String path, Handshake<T> handshake) {
         List<String> failures = new ArrayList<>();
         for (String endpoint : endpoints) {
             try {
-                return new TunnelConnection(http, request(endpoint, path, TUNNEL_TIMEOUT).build());
+                return handshake.open(http, request(endpoint, path, TUNNEL_TIMEOUT).build());
             } catch (WebSocketHandshakeException e) {
                 AdminException refusal = refusal(e.getResponse().statusCode(), Objects.toString(e.getResponse().body(), ""));
                 if (!mayPass("GET", refusal)) {

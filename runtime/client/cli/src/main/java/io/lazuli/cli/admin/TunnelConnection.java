@@ -1,10 +1,11 @@
 package io.lazuli.cli.admin;
 
+import static io.lazuli.cli.admin.WebSockets.await;
+
 import io.lazuli.api.server.TunnelApi;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.WebSocket;
@@ -12,8 +13,6 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
@@ -40,9 +39,7 @@ public final class TunnelConnection implements AutoCloseable {
 
     /** @throws IOException a {@link java.net.http.WebSocketHandshakeException} if the node refuses */
     TunnelConnection(HttpClient http, HttpRequest request) throws IOException, InterruptedException {
-        WebSocket.Builder builder = http.newWebSocketBuilder().connectTimeout(request.timeout().orElseThrow());
-        request.headers().map().forEach((name, values) -> builder.header(name, values.getFirst()));
-        socket = await(builder.buildAsync(URI.create(request.uri().toString().replaceFirst("^http", "ws")), new Receiver()));
+        socket = WebSockets.open(http, request, new Receiver());
     }
 
     /** Sends the socket's input, and then its end. */
@@ -88,14 +85,6 @@ public final class TunnelConnection implements AutoCloseable {
     @Override
     public void close() {
         socket.abort();
-    }
-
-    private static <T> T await(Future<T> result) throws IOException, InterruptedException {
-        try {
-            return result.get();
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
-        }
     }
 
     /** It runs on threads that all connections share, so it must not block. */

@@ -1,8 +1,10 @@
 package io.lazuli.cli.job;
 
 import io.lazuli.api.fabric.JobApi.Run;
+import io.lazuli.api.shell.ShellApi;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.exec.RemoteShell;
 import io.lazuli.cli.terminal.CliException;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
@@ -39,6 +41,10 @@ public final class RunCommand extends CloudCommand {
     @Option(names = {"-d", "--detach"}, description = "Print the run's name and do not wait.")
     private boolean detach;
 
+    @Option(names = {"-i", "-it", "--interactive"}, description = "Run the arguments as a command, with this input and terminal. "
+            + "Its output is not logged, and it ends with the connection.")
+    private boolean interactive;
+
     @Option(names = "--secret", paramLabel = "KEY=NAME",
             description = "A setting of this run only, whose value is that secret of the project; may be repeated.")
     private List<String> secrets = List.of();
@@ -47,20 +53,26 @@ public final class RunCommand extends CloudCommand {
     private int instance;
 
     @Option(names = "--request-id", paramLabel = "TEXT", description = "Commands with the same text share one run.")
-    private String requestId = UUID.randomUUID().toString();
+    private String givenRequestId;
 
     private final AtomicBoolean stopWanted = new AtomicBoolean();
     private final CountDownLatch finished = new CountDownLatch(1);
+    private boolean inputIsNoted;
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         RunAddress job = RunAddress.parse(name);
         if (job.number() != 0) {
             throw new CliException("a new run gets its number from the cloud; write " + job.withNumber(0));
         }
+        if (interactive) {
+            return runInteractively(job);
+        }
+        String requestId = Objects.requireNonNullElseGet(givenRequestId, () -> UUID.randomUUID().toString());
         JobClient client = new JobClient(admin(), console());
         // Fails at once if there is no cloud.
         client.list(job.deployment());
+        noteDroppedInput();
         if (detach) {
             RunAddress run = RunAddress.of(client.start(job, requestId, arguments, secrets, instance));
             console().print(run.toString());
@@ -80,8 +92,25 @@ public final class RunCommand extends CloudCommand {
         }
     }
 
+    private int runInteractively(RunAddress job) throws InterruptedException {
+        if (detach || givenRequestId != null) {
+            throw new CliException("an interactive run belongs to its connection, so -i takes neither --detach nor --request-id");
+        }
+        return RemoteShell.run(options(), arguments, invocation ->
+                admin().openShell(ShellApi.RUN, new ShellApi.Run(job.deployment(), job.role(), invocation, secrets, instance)));
+    }
+
+    private void noteDroppedInput() {
+        if (!inputIsNoted && console().hasWaitingInput()) {
+            inputIsNoted = true;
+            console().note("lazuli: the run does not get the input that waits here; 'lazuli run -i " + name
+                    + " -- COMMAND' passes input on");
+        }
+    }
+
     private int attend(JobClient client, RunAddress address) {
         Run run = client.follow(address, this::print, () -> {
+            noteDroppedInput();
             if (stopWanted.getAndSet(false)) {
                 console().note("lazuli: stopping " + RunAddress.of(client.stop(address)));
             }

@@ -18,6 +18,7 @@ public final class Console {
     private static final Pattern HIGH_CONTROL = Pattern.compile("[\\x7f-\\x9f]");
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\n]]");
 
+    private final InputStream in;
     private final PrintStream out;
     private final PrintStream err;
     private final boolean terminal;
@@ -27,6 +28,12 @@ public final class Console {
 
     /** @param terminal whether both streams are shown on a terminal; @param columns how wide that is */
     public Console(PrintStream out, PrintStream err, boolean terminal, int columns) {
+        this(InputStream.nullInputStream(), out, err, terminal, columns);
+    }
+
+    /** The same for a command that has a standard input. */
+    public Console(InputStream in, PrintStream out, PrintStream err, boolean terminal, int columns) {
+        this.in = in;
         this.out = out;
         this.err = err;
         this.terminal = terminal;
@@ -41,6 +48,15 @@ public final class Console {
     /** The same JSON, with escapes also for the control characters that JSON allows. */
     public static String plainJson(String json) {
         return HIGH_CONTROL.matcher(json).replaceAll(found -> "\\\\u%04X".formatted((int) found.group().charAt(0)));
+    }
+
+    /** It neither reads nor waits, because the input may be that of the caller's loop. */
+    public boolean hasWaitingInput() {
+        try {
+            return in.available() > 0;
+        } catch (IOException closed) {
+            return false;
+        }
     }
 
     /** Whether a result could not be written, as to a full disk or a closed pipe. */

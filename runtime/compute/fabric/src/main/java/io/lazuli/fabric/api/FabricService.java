@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.Address;
 
 /**
  * What the fabric does for those who manage a cloud; works the same on every node. Changes are durable when their stage
@@ -184,6 +185,9 @@ public interface FabricService {
      * @param maxBytes 1 to 1 MiB
      */
     CompletionStage<LogText> readLog(InstanceKey instance, long offset, int maxBytes);
+
+    /** The node to which the instance is assigned. Only that node knows whether it runs. */
+    CompletionStage<Address> locate(InstanceKey instance);
 
     /**
      * @param packageDigest lower-case hex SHA-256

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.Address;
 
 /** Starts, shows and stops runs. Every call can be repeated, and fails only with a {@link FabricException}. */
 public interface JobService {
@@ -19,6 +20,12 @@ public interface JobService {
     CompletionStage<RunInfo> start(String deployment, String role, String requestId, List<String> arguments,
             Map<String, SecretRef> secrets, int instance);
 
+    /** The same for a command that starts when a shell attaches to it. The caller checks the format level {@code BUILDS}. */
+    CompletionStage<RunInfo> startInteractive(String deployment, String role, String requestId, List<String> command,
+            Map<String, SecretRef> secrets, int instance);
+
+    CompletionStage<RunLocation> locate(String deployment, String role, int number);
+
     /** Stops the run, or the retry that has taken its place. Completes with that run when the wish is stored. */
     CompletionStage<RunInfo> stop(String deployment, String role, int number);
 
@@ -29,12 +36,12 @@ public interface JobService {
     CompletionStage<RunPage> read(String deployment, String role, int number, long offset);
 
     /** Who has asked for a run. The names are stored. */
-    enum Trigger { MANUAL, SCHEDULE, UPDATE }
+    enum Trigger { MANUAL, SCHEDULE, UPDATE, INTERACTIVE }
 
     /**
      * Why there is a run. Its retries have the same cause.
      *
-     * @param requestId empty unless it is manual
+     * @param requestId empty unless it is manual or interactive
      * @param version of the deployment, whose code it runs
      * @param dueMillis when it was asked for, or the earliest scheduled time that it stands for
      * @param missed how many scheduled times had passed without a run; this run catches up on all of them
@@ -51,6 +58,14 @@ public interface JobService {
     record RunInfo(
             String role, int number, RunCause cause, int attempt, RunResult result, Optional<String> node, long startedAtMillis,
             long endedAtMillis, int retriedAs) {}
+
+    /**
+     * See {@link #locate}.
+     *
+     * @param generation of the run's spec
+     * @param node empty unless the run has one that is reachable
+     */
+    record RunLocation(RunInfo run, long generation, Optional<Address> node) {}
 
     /**
      * One role of kind job.

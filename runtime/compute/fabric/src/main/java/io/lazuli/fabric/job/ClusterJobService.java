@@ -54,6 +54,19 @@ public final class ClusterJobService implements JobService {
     }
 
     @Override
+    public CompletionStage<RunInfo> startInteractive(String deployment, String role, String requestId, List<String> command,
+            Map<String, SecretRef> secrets, int instance) {
+        return ask(deployment, new JobRequest.StartRun(role, requestId, command, secrets, instance, true), JobReply.Found.class)
+                .thenApply(JobReply.Found::run);
+    }
+
+    @Override
+    public CompletionStage<RunLocation> locate(String deployment, String role, int number) {
+        return ask(deployment, new JobRequest.FindRun(role, number), JobReply.Found.class).thenApply(
+                found -> new RunLocation(found.run(), found.generation(), found.agent().map(agent -> agent.path().address())));
+    }
+
+    @Override
     public CompletionStage<RunInfo> stop(String deployment, String role, int number) {
         return ask(deployment, new JobRequest.StopRun(role, number), JobReply.Found.class).thenApply(JobReply.Found::run);
     }

@@ -32,6 +32,8 @@ final class JobPlanner {
     static final long MIN_KEEP_MILLIS = 300_000;
     /** How long a migration with volumes may wait for a node, beside its back-off and the stop of their instance. */
     static final long MAX_PENDING_MIGRATION_MILLIS = 120_000;
+    /** How long an interactive run may wait for a node. Its edge node may have died, and then nobody else stops it. */
+    static final long MAX_PENDING_INTERACTIVE_MILLIS = 120_000;
     /** How often the end of a growing log is stored. */
     static final long LOG_INTERVAL_MILLIS = 10_000;
 
@@ -70,6 +72,8 @@ final class JobPlanner {
                 .forEach(run -> stop(run, "its update was cancelled"));
         state.active().filter(run -> view.deployment().stopped() && run.cause().trigger() == Trigger.SCHEDULE && hasRoom())
                 .forEach(run -> stop(run, "the deployment was stopped"));
+        state.active().filter(run -> run.isInteractive() && run.isStartableFor(MAX_PENDING_INTERACTIVE_MILLIS, nowMillis))
+                .filter(run -> hasRoom()).forEach(run -> stopWaiting(run, MAX_PENDING_INTERACTIVE_MILLIS));
         // Before the schedules, so that a job which is always due does not keep its migration waiting.
         Optional<DeploymentRequest> verdict = view.deployment().migrating().flatMap(this::migrate);
         followSchedules();
@@ -117,9 +121,12 @@ final class JobPlanner {
         }
         long limitMillis = MAX_PENDING_MIGRATION_MILLIS + view.deployment().current()
                 .role(run.role().options().volumes().ownerRole()).map(RoleSpec::stopTimeoutMillis).orElse(0L);
+        return run.isStartableFor(limitMillis, nowMillis) ? stopWaiting(run, limitMillis) : run;
+    }
+
+    private JobRun stopWaiting(JobRun run, long limitMillis) {
         String why = view.shownResult(run).error();
-        return !run.isStartableFor(limitMillis, nowMillis) ? run
-                : stop(run, "it could not be started within " + limitMillis / 1_000 + " s" + (why.isEmpty() ? "" : ": " + why));
+        return stop(run, "it could not be started within " + limitMillis / 1_000 + " s" + (why.isEmpty() ? "" : ": " + why));
     }
 
     /** A stopped deployment has no cursors, so its schedules begin anew when it is started. */
@@ -143,7 +150,7 @@ final class JobPlanner {
             return ScheduleCursor.at(options, nowMillis);
         }
         // Runs that may overlap must not pile up while no node takes them.
-        boolean queued = state.active().anyMatch(run -> run.isOf(job.name()) && run.isStartable(nowMillis));
+        boolean queued = state.active().anyMatch(run -> run.countsFor(job.name()) && run.isStartable(nowMillis));
         boolean awaited = view.migratesVolumesOf(job) || view.deployment().migrating().flatMap(next -> next.role(job.name()))
                 .filter(next -> next.options().beforeUpdate() > 0).isPresent();
         if (queued || awaited || !hasRoom() || isFull() || obstacle(job).isPresent() || cursor.nextMillis() > nowMillis) {
@@ -155,13 +162,14 @@ final class JobPlanner {
         return ScheduleCursor.at(options, nowMillis);
     }
 
-    /** If there are too many in all, the roles with the longest histories give theirs up. */
+    /** If there are too many in all, the roles with the longest histories give theirs up. Interactive runs share one history. */
     private void forgetOldRuns() {
         List<JobRun> newestFirst = state.runs().stream().filter(run -> !run.isActive() && !view.awaits(run))
                 .sorted(Comparator.comparingLong(JobRun::changedAtMillis)).toList().reversed();
         Map<String, Integer> counts = new HashMap<>();
         Map<Integer, Integer> ranks = new HashMap<>();
-        newestFirst.forEach(run -> ranks.put(run.number(), counts.merge(run.role().name(), 1, Integer::sum)));
+        newestFirst.forEach(run -> ranks.put(run.number(),
+                counts.merge(run.isInteractive() ? "" : run.role().name(), 1, Integer::sum)));
         int kept = 0;
         for (JobRun run : newestFirst.stream().sorted(Comparator.comparing(any -> ranks.get(any.number()))).toList()) {
             boolean old = ranks.get(run.number()) > KEPT_RUNS_PER_ROLE && run.isUnchangedFor(MIN_KEEP_MILLIS, nowMillis);
@@ -173,7 +181,7 @@ final class JobPlanner {
 
     /** The run beside which no other of this role may start. */
     Optional<JobRun> obstacle(RoleSpec role) {
-        return state.active().filter(run -> run.isOf(role.name()))
+        return state.active().filter(run -> run.countsFor(role.name()))
                 .filter(run -> !role.options().job().overlap() || !run.role().options().job().overlap()).findFirst();
     }
 

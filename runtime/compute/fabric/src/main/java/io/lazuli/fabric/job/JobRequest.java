@@ -12,12 +12,17 @@ public sealed interface JobRequest extends WireMessage {
      * Adds a run, unless one has this request id. It gets these secrets beside those of its role.
      *
      * @param instance whose volumes it uses
+     * @param interactive only from the format level {@code BUILDS} on, because an earlier node would run the job itself
      */
-    record StartRun(String role, String requestId, List<String> arguments, Map<String, SecretRef> secrets, int instance)
-            implements JobRequest {
+    record StartRun(String role, String requestId, List<String> arguments, Map<String, SecretRef> secrets, int instance,
+            boolean interactive) implements JobRequest {
         public StartRun {
             // A node of an earlier version sends none.
             secrets = secrets == null ? Map.of() : Map.copyOf(secrets);
+        }
+
+        public StartRun(String role, String requestId, List<String> arguments, Map<String, SecretRef> secrets, int instance) {
+            this(role, requestId, arguments, secrets, instance, false);
         }
 
         public StartRun(String role, String requestId, List<String> arguments) {

@@ -45,6 +45,9 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
             return new Refused(FabricErrorCode.ROLE_NOT_FOUND, "deployment '" + view.name() + "' has no role '" + start.role()
                     + "'; it has " + (roles.isEmpty() ? "none before its first version has started" : roles));
         }
+        if (start.interactive()) {
+            return startInteractive(start, current, named.get());
+        }
         boolean image = named.get().options().hasImage();
         boolean ownCode = image || !OneOffs.takesCommand(named.get());
         List<String> words = start.arguments();
@@ -58,6 +61,20 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
                 : ownCode ? mounted.withNetwork(NetworkOptions.NONE) : OneOffs.running(mounted, words.getFirst());
         RunCause cause = new RunCause(Trigger.MANUAL, start.requestId(), ownCode ? words : words.stream().skip(1).toList(),
                 current.number(), nowMillis, 0);
+        return objection(role).or(() -> overlap(role)).<JobReply>map(why -> new Refused(FabricErrorCode.RUN_REFUSED, why))
+                .orElseGet(() -> found(planner.add(role.withSecrets(start.secrets()), current.packageDigest(), cause, 1)));
+    }
+
+    private JobReply startInteractive(JobRequest.StartRun start, Version current, RoleSpec named) {
+        List<String> words = start.arguments();
+        Optional<String> unfit = RunVolumes.objection(current, named, start.instance())
+                .or(() -> OneOffs.objectionToCommand("'lazuli run -i " + view.name() + "/" + named.name() + " -- ", words));
+        if (unfit.isPresent()) {
+            return new Refused(FabricErrorCode.RUN_REFUSED, unfit.get());
+        }
+        RoleSpec role = OneOffs.interactive(RunVolumes.ofInstance(named, start.instance()), words);
+        RunCause cause = new RunCause(Trigger.INTERACTIVE, start.requestId(),
+                role.options().hasImage() ? words : words.stream().skip(1).toList(), current.number(), nowMillis, 0);
         return objection(role).<JobReply>map(why -> new Refused(FabricErrorCode.RUN_REFUSED, why))
                 .orElseGet(() -> found(planner.add(role.withSecrets(start.secrets()), current.packageDigest(), cause, 1)));
     }
@@ -72,6 +89,10 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
         if (planner.isFull()) {
             return Optional.of(view.name() + " has " + JobPlanner.MAX_ACTIVE_RUNS + " runs that have not ended; wait for one");
         }
+        return Optional.empty();
+    }
+
+    private Optional<String> overlap(RoleSpec role) {
         return planner.obstacle(role).map(run -> run.name(view.name())).map(name ->
                 name + " has not ended, and only a job with 'overlap = true' runs twice at a time; wait, or end it with "
                         + "'lazuli jobs stop " + name + "'");

@@ -50,6 +50,15 @@ public record JobRun(
         return role.name().equals(roleName);
     }
 
+    /** An interactive run only borrows the package and the settings of its role. */
+    boolean countsFor(String roleName) {
+        return isOf(roleName) && !isInteractive();
+    }
+
+    boolean isInteractive() {
+        return cause.trigger() == JobService.Trigger.INTERACTIVE;
+    }
+
     boolean isOn(NodeId node) {
         return start.map(Start::node).equals(Optional.of(node));
     }

@@ -51,7 +51,12 @@ final class OneOffs {
             return Optional.of("role '" + role.name() + "' has kind = " + role.kind().name().toLowerCase(Locale.ROOT)
                     + ", which never ends; " + run + "COMMAND' runs a program with its package and settings");
         }
-        return NO_PROGRAM.matcher(words.getFirst()).find()
+        return objectionToCommand(run, words);
+    }
+
+    /** @param run how the command line that is suggested begins */
+    static Optional<String> objectionToCommand(String run, List<String> words) {
+        return words.isEmpty() || NO_PROGRAM.matcher(words.getFirst()).find()
                 ? Optional.of("a command begins with the name of a program; for variables and pipes write " + run + "sh -c TEXT'")
                 : Optional.empty();
     }
@@ -74,6 +79,14 @@ final class OneOffs {
                 .withCommand(words.isEmpty() ? role.options().command() : words.stream().map(OneOffs::escaped).toList()));
     }
 
+    /** The words are the whole command, also of an image. A job's retries, timeout and dependencies do not apply. */
+    static RoleSpec interactive(RoleSpec role, List<String> words) {
+        RoleSpec run = running(role, words.getFirst());
+        return !role.options().hasImage() ? run : run.withOptions(run.options()
+                .withImage(role.options().image().withDependencies(List.of(), List.of()))
+                .withCommand(words.stream().map(OneOffs::escaped).toList()));
+    }
+
     private static String escaped(String word) {
         return ProgramCommand.REFERENCE.matcher(word).replaceAll(found -> Matcher.quoteReplacement("$" + found.group()));
     }
@@ -81,7 +94,7 @@ final class OneOffs {
     /** With the program among the arguments. */
     static RunCause asAsked(JobRun run) {
         RunCause cause = run.cause();
-        return !takesCommand(run.role()) || run.role().options().hasImage() ? cause : new RunCause(
+        return !(run.isInteractive() || takesCommand(run.role())) || run.role().options().hasImage() ? cause : new RunCause(
                 cause.trigger(), cause.requestId(),
                 Stream.concat(run.role().options().command().stream(), cause.arguments().stream()).toList(), cause.version(),
                 cause.dueMillis(), cause.missed());

@@ -73,7 +73,7 @@ final class WorkReview {
 
     /** A run by hand that succeeds shows that the job is mended, unless its arguments have made it do something else. */
     private static Optional<Problem> failedRuns(String role, JobCoordinatorState jobState) {
-        List<JobRun> failed = jobState.runs().reversed().stream().filter(run -> run.isOf(role))
+        List<JobRun> failed = jobState.runs().reversed().stream().filter(run -> run.countsFor(role))
                 .takeWhile(run -> !(run.is(State.SUCCEEDED) && run.cause().arguments().isEmpty()))
                 .filter(run -> run.cause().trigger() == Trigger.SCHEDULE && (run.is(State.FAILED) || run.is(State.LOST)))
                 .filter(run -> run.attempt() > run.role().options().job().retries()).toList();
@@ -83,7 +83,7 @@ final class WorkReview {
     }
 
     private static Optional<Problem> lateRun(String role, JobCoordinatorState jobState, long nowMillis) {
-        Optional<JobRun> active = jobState.active().filter(run -> run.isOf(role)).findFirst();
+        Optional<JobRun> active = jobState.active().filter(run -> run.countsFor(role)).findFirst();
         Optional<JobRun> unplaced = active.filter(run -> run.is(State.PENDING));
         return unplaced.map(JobRun::changedAtMillis)
                 .or(() -> Optional.ofNullable(jobState.cursors().get(role)).map(ScheduleCursor::nextMillis))

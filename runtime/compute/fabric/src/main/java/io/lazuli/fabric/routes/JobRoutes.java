@@ -12,10 +12,13 @@ import io.lazuli.fabric.api.JobService.RunCause;
 import io.lazuli.fabric.api.JobService.RunInfo;
 import io.lazuli.host.Exits;
 import io.lazuli.host.JobOptions;
+import io.lazuli.host.SecretRef;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** What the API does with jobs and their runs. */
@@ -45,20 +48,25 @@ public record JobRoutes(FabricService fabric) {
         if (options.secrets().isEmpty() && instance == 0) {
             return jobs(call).start(request.name(), request.role(), requestId, options.arguments());
         }
-        if (options.secrets().isEmpty()) {
-            return jobs(call).start(request.name(), request.role(), requestId, options.arguments(), Map.of(), instance);
+        return secretsOfRun(request.name(), request.role(), options.secrets(), call).thenCompose(
+                secrets -> jobs(call).start(request.name(), request.role(), requestId, options.arguments(), secrets, instance));
+    }
+
+    /** Checks the caller's right to the secrets, each given as {@code key=name}. */
+    public CompletionStage<Map<String, SecretRef>> secretsOfRun(String deployment, String role, List<String> given, Call call) {
+        if (given.isEmpty()) {
+            return CompletableFuture.completedStage(Map.of());
         }
         ChangeParameters.requireRightToSecrets(call);
         Map<String, String> names = new HashMap<>();
-        for (String secret : options.secrets()) {
+        for (String secret : given) {
             String[] parts = secret.split("=", 2);
             if (parts.length < 2) {
                 throw ApiException.invalid("a secret of a run is given as KEY=NAME");
             }
             names.put(parts[0], SecretApi.checkedName(parts[1]));
         }
-        return fabric.on(call).updates().secretsOfRun(request.name(), request.role(), names).thenCompose(
-                secrets -> jobs(call).start(request.name(), request.role(), requestId, options.arguments(), secrets, instance));
+        return fabric.on(call).updates().secretsOfRun(deployment, role, names);
     }
 
     private static JobApi.Job job(String deployment, JobInfo job) {

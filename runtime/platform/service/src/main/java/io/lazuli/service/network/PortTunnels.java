@@ -1,5 +1,6 @@
 package io.lazuli.service.network;
 
+import io.lazuli.api.Duplex;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -20,21 +21,8 @@ public interface PortTunnels {
      */
     record Target(String project, String deployment, String role, OptionalInt index, String port) {}
 
-    /** One connection. The caller has at most one read and one write under way, which gives backpressure. */
-    interface Tunnel {
-
-        /** The next bytes, or none if the instance has ended its output. It fails if the connection was cut. */
-        CompletionStage<Optional<byte[]>> read();
-
-        /** Completes when more may be written. It fails if the connection was cut. */
-        CompletionStage<Void> write(byte[] bytes);
-
-        /** Tells the instance that nothing follows what was written. Reading goes on. */
-        void shutdownOutput();
-
-        /** Must be called in the end, and may be called again. It cuts the connection unless both directions have ended. */
-        void close();
-    }
+    /** One connection. */
+    interface Tunnel extends Duplex {}
 
     /** Returns why there is no such port, for people; empty if there is one. It wakes no role. */
     Optional<String> problem(Target target);

@@ -1,8 +1,8 @@
 package io.lazuli.admin.tunnel;
 
+import io.lazuli.api.Duplex;
 import io.lazuli.api.server.TunnelApi;
 import io.lazuli.net.listen.Listeners;
-import io.lazuli.service.network.PortTunnels;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves the bytes between one WebSocket and its private port. Each direction has one message under way, so a slow reader slows
+ * Moves the bytes between one WebSocket and what it leads to. Each direction has one message under way, so a slow reader slows
  * its writer. It lives on the server's event loop.
  */
 final class TunnelPump {
@@ -35,7 +35,7 @@ final class TunnelPump {
     private final Context loop;
     private final HttpConnection connection;
     private final ServerWebSocket socket;
-    private final PortTunnels.Tunnel tunnel;
+    private final Duplex tunnel;
     private boolean clientEnded;
     private boolean instanceEnded;
     private boolean over;
@@ -44,7 +44,7 @@ final class TunnelPump {
     /** Once it is set, the client's bytes are dropped. The cut waits for what the instance has sent before. */
     private Throwable writeFailure;
 
-    TunnelPump(RoutingContext context, ServerWebSocket socket, PortTunnels.Tunnel tunnel) {
+    TunnelPump(RoutingContext context, ServerWebSocket socket, Duplex tunnel) {
         this.loop = context.vertx().getOrCreateContext();
         this.connection = context.request().connection();
         this.socket = socket;
@@ -156,7 +156,7 @@ final class TunnelPump {
     }
 
     private void fail(Throwable failure) {
-        LOG.debug("a connection to a private port was cut", failure);
+        LOG.debug("a WebSocket was cut", failure);
         cut(SERVER_ERROR, "the connection to the instance was cut");
     }
 

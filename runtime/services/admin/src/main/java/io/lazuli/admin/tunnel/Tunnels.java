@@ -8,6 +8,7 @@ import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.api.Answer;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Call;
+import io.lazuli.api.Duplex;
 import io.lazuli.api.Resource;
 import io.lazuli.api.server.TunnelApi;
 import io.lazuli.kernel.AddressRange;
@@ -28,11 +29,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Serves {@link TunnelApi} for requests that the gate has admitted. It lives on the server's event loop. */
+/** Serves {@link TunnelApi} and the WebSockets of services, for admitted requests. It lives on the server's event loop. */
 public final class Tunnels {
 
     /** On one node, with those that wait for their role. */
     public static final int MAX_TUNNELS = 256;
+    /** The WebSockets of services on one node. */
+    public static final int MAX_SESSIONS = 64;
 
     private static final int SWITCHING_PROTOCOLS = 101;
     private static final int PINGS_PER_IDLE_TIMEOUT = 3;
@@ -42,6 +45,8 @@ public final class Tunnels {
     private final Supplier<PortTunnels> ports;
     private final TenantLimiter limiter =
             new TenantLimiter(MAX_TUNNELS, count -> "this node already carries " + count + " connections to private ports");
+    private final TenantLimiter sessions =
+            new TenantLimiter(MAX_SESSIONS, count -> "this node already carries " + count + " interactive sessions");
 
     public Tunnels(AdminSettings settings, Projects projects, Supplier<PortTunnels> ports) {
         this.settings = settings;
@@ -59,17 +64,30 @@ public final class Tunnels {
         AdminRequestContext requestContext = AdminRequestContext.of(context);
         requestContext.recordAs(AuditEntry.Kind.CHANGE);
         Optional.ofNullable(port.index()).ifPresent(index -> call.note("instance " + index));
-        requireWebSocketOfProgram(request);
+        requireWebSocketOfProgram(request, "connect to a private port");
         InetAddress client = AddressRange.address(settings.port().clientOf(request))
                 .or(() -> AddressRange.address(request.remoteAddress().hostAddress()))
                 .orElseThrow(() -> ApiException.invalid("the address of the client is not known"));
-        Runnable release = limiter.take(requestContext.tenant());
+        return connect(context, limiter, recorder, () -> OnLoop
+                .of(find(port, call).thenCompose(target -> ports.get().open(target, client)))
+                .recover(failure -> Future.failedFuture(failure instanceof IOException
+                        ? new ApiException(502, "PortUnreachable", failure.getMessage()) : failure)));
+    }
+
+    /** The same for the WebSocket of a service. */
+    public Future<?> open(RoutingContext context, Supplier<CompletionStage<Duplex>> handler, Recorder recorder) {
+        AdminRequestContext.of(context).recordAs(AuditEntry.Kind.CHANGE);
+        requireWebSocketOfProgram(context.request(), "open this WebSocket");
+        return connect(context, sessions, recorder, () -> OnLoop.of(handler.get()));
+    }
+
+    private <T extends Duplex> Future<?> connect(
+            RoutingContext context, TenantLimiter permits, Recorder recorder, Supplier<Future<T>> target) {
+        HttpServerRequest request = context.request();
+        Runnable release = permits.take(AdminRequestContext.of(context).tenant());
         // Only a request whose end has not been read can become a WebSocket.
         request.pause();
-        return Future.succeededFuture()
-                .compose(now -> OnLoop.of(find(port, call).thenCompose(target -> ports.get().open(target, client))))
-                .recover(failure -> Future.failedFuture(failure instanceof IOException
-                        ? new ApiException(502, "PortUnreachable", failure.getMessage()) : failure))
+        return Future.succeededFuture().compose(now -> target.get())
                 .compose(tunnel -> recorder.record(context, SWITCHING_PROTOCOLS, "")
                         .compose(recorded -> upgrade(context))
                         .map(socket -> carry(context, socket, tunnel).onComplete(closed -> release.run()))
@@ -81,9 +99,9 @@ public final class Tunnels {
     }
 
     /** A browser opens WebSockets to any origin without a preflight, but always names the page's. */
-    private static void requireWebSocketOfProgram(HttpServerRequest request) {
+    private static void requireWebSocketOfProgram(HttpServerRequest request, String action) {
         if (request.headers().contains(HttpHeaders.ORIGIN)) {
-            throw new ApiException(403, "Forbidden", "a web page may not connect to a private port");
+            throw new ApiException(403, "Forbidden", "a web page may not " + action);
         }
         if (!"websocket".equalsIgnoreCase(request.getHeader(HttpHeaders.UPGRADE))) {
             throw ApiException.invalid("this request must open a WebSocket; a proxy in front of the management API must pass on"
@@ -121,7 +139,7 @@ public final class Tunnels {
     }
 
     /** Completes when the WebSocket has closed. */
-    private Future<Void> carry(RoutingContext context, ServerWebSocket socket, PortTunnels.Tunnel tunnel) {
+    private Future<Void> carry(RoutingContext context, ServerWebSocket socket, Duplex tunnel) {
         AdminRequestContext requestContext = AdminRequestContext.of(context);
         TunnelPump pump = new TunnelPump(context, socket, tunnel);
         requestContext.endBy(pump::revoke);

@@ -6,6 +6,7 @@ import io.lazuli.fabric.account.Account;
 import io.lazuli.fabric.account.AccountService;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
+import io.lazuli.fabric.api.JobService;
 import io.lazuli.fabric.api.JobService.JobList;
 import io.lazuli.fabric.api.Rebalancing;
 import io.lazuli.fabric.api.UpdateService.History;
@@ -110,7 +111,7 @@ final class Surveyor {
     private static Past past(History history, JobList jobs) {
         List<Version> versions = history.versions().stream()
                 .map(entry -> new Version(entry.version(), entry.cause(), entry.outcome(), Survey.cut(entry.error()))).toList();
-        List<FailedRun> failed = jobs.runs().stream()
+        List<FailedRun> failed = jobs.runs().stream().filter(run -> run.cause().trigger() != JobService.Trigger.INTERACTIVE)
                 .filter(run -> run.result().state() == RunResult.State.FAILED || run.result().state() == RunResult.State.LOST)
                 .map(run -> new FailedRun(run.role(), run.number(), run.endedAtMillis(), Survey.cut(run.result().error())))
                 .sorted(Comparator.comparing(FailedRun::endedAtMillis)).toList();

@@ -90,10 +90,12 @@ async function showRun(view, live) {
       const { log, ...run } = await api.get(runPath(live, { role, number }), { query: { offset }, signal: view.signal });
       offset = log.nextOffset;
       pane.add([...log.skipped ? [gapRecord('A part of the log is not available any more.')] : [], ...parseRecords(log.text)]);
-      pane.explain(run.endedAtMillis ? 'The run has written nothing.' : 'Nothing has been written yet.');
+      pane.explain(run.trigger === 'Interactive' ? 'The output of an interactive run is not kept.'
+        : run.endedAtMillis ? 'The run has written nothing.' : 'Nothing has been written yet.');
       patch(actions, button('All runs', { icon: 'left', kind: 'quiet', href: deploymentHref(live.name, { tab: 'jobs' }) }),
         stopButton(live, run)
-          || live.may('operator') && button('Run again', { icon: 'play', onclick: () => startRun(live, role, run.arguments) }));
+          || live.may('operator') && run.trigger !== 'Interactive'
+            && button('Run again', { icon: 'play', onclick: () => startRun(live, role, run.arguments) }));
       patch(summary, runFacts(live, run), run.error
         && notice({ tone: run.state === 'Stopped' ? 'neutral' : 'bad' }, h('span', { class: 'wrap' }, sentence(run.error))));
       stale.show();

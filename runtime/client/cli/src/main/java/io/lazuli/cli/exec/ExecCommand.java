@@ -1,0 +1,41 @@
+package io.lazuli.cli.exec;
+
+import io.lazuli.api.shell.ShellApi;
+import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.instance.InstanceAddress;
+import io.lazuli.cli.terminal.CliException;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code lazuli exec}. */
+@Command(name = ExecCommand.NAME, showEndOfOptionsDelimiterInUsageHelp = true, description = {
+    "Runs a command beside a running program or image, with its files, network and limits.",
+    "It gets this input, and a terminal if there is one here. It ends with the connection."})
+public final class ExecCommand extends CloudCommand {
+
+    public static final String NAME = "exec";
+
+    @Parameters(index = "0", paramLabel = "NAME/ROLE/INDEX", description = "An instance as 'lazuli ps' shows it.")
+    private String name;
+
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND",
+            description = "The program and its arguments. Write -- before them.")
+    private List<String> command;
+
+    /** Docker and kubectl need these for what is always so here. */
+    @Option(names = {"-i", "-it"}, hidden = true)
+    boolean interactive;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        InstanceAddress instance = InstanceAddress.parse(name);
+        if (instance.index() == null) {
+            throw new CliException("name one instance, as in " + name + (instance.role() == null ? "/ROLE/0" : "/0")
+                    + "; 'lazuli ps " + instance.deployment() + "' shows them");
+        }
+        return RemoteShell.run(options(), command, invocation -> admin().openShell(
+                ShellApi.EXEC, new ShellApi.Exec(instance.deployment(), instance.role(), instance.index(), invocation)));
+    }
+}
