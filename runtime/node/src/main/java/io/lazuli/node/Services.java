@@ -46,6 +46,7 @@ import io.lazuli.monitor.metrics.NodeMonitoring;
 import io.lazuli.network.NodeEgress;
 import io.lazuli.network.NodeNetworks;
 import io.lazuli.service.Service;
+import io.lazuli.shell.service.ShellService;
 import io.lazuli.storage.service.NodeAccounts;
 import io.lazuli.storage.service.NodeFrontEnds;
 import io.lazuli.storage.service.NodeStorage;
@@ -123,6 +124,7 @@ public final class Services {
                 new NodeVolumes(),
                 new NodeUnsavedFiles(),
                 new NodeRoles(),
+                new ShellService(),
                 new NodeBackups(),
                 new NodeUpgrades(process),
                 new NodeRelay(),

@@ -30,6 +30,7 @@ import io.lazuli.fabric.controller.ControllerReply;
 import io.lazuli.fabric.deployment.DeploymentInfos;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.DesiredCopy;
 import io.lazuli.fabric.deployment.VolumeDeclarations;
 import io.lazuli.fabric.job.ClusterJobService;
 import io.lazuli.fabric.project.ProjectRegistry;
@@ -56,7 +57,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
@@ -409,12 +409,15 @@ final class ClusterFabricService implements FabricService {
     }
 
     @Override
-    public CompletionStage<Address> locate(InstanceKey instance) {
+    public CompletionStage<InstanceLocation> locate(InstanceKey instance) {
         long deadline = asking.deadlineNanos();
         return answering(instance.deployment(), () -> actors.existing(deadline, instance.deployment())
                 .thenCompose(state -> actors.askController(
-                        deadline, ControllerReply.Located.class, replyTo -> new Controller.Locate(instance, replyTo)))
-                .thenApply(located -> located.agent().path().address()));
+                        deadline, ControllerReply.Located.class, replyTo -> new Controller.Locate(instance, replyTo))
+                        .thenApply(located -> new InstanceLocation(located.agent().path().address(), state.tenure(),
+                                state.desiredCopies().stream()
+                                        .filter(copy -> copy.spec().key().equals(instance) && copy.use() != DesiredCopy.Use.STAGED)
+                                        .map(copy -> copy.spec().generation()).toList()))));
     }
 
     private CompletionStage<List<InstanceInfo>> instancesKnown(long deadlineNanos, Optional<String> deployment) {

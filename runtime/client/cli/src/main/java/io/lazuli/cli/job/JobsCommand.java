@@ -1,7 +1,7 @@
 package io.lazuli.cli.job;
 
-import io.lazuli.cli.admin.Reply;
 import io.lazuli.api.fabric.JobApi.Run;
+import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
@@ -73,7 +73,9 @@ public final class JobsCommand extends CloudCommand {
         @Override
         public Integer call() {
             JobClient client = new JobClient(admin(), console());
-            RunAddress address = RunAddress.of(runs(client, RunAddress.parse(name)).getLast());
+            List<Run> runs = runs(client, RunAddress.parse(name));
+            RunAddress address = RunAddress.of(runs.reversed().stream()
+                    .filter(any -> !any.trigger().equals("Interactive")).findFirst().orElse(runs.getLast()));
             Run run = client.follow(address, console()::printRaw, () -> {}, any -> !follow || any.hasEnded());
             console().note(JobClient.describe(run));
             return 0;

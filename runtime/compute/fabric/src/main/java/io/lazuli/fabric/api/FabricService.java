@@ -187,7 +187,10 @@ public interface FabricService {
     CompletionStage<LogText> readLog(InstanceKey instance, long offset, int maxBytes);
 
     /** The node to which the instance is assigned. Only that node knows whether it runs. */
-    CompletionStage<Address> locate(InstanceKey instance);
+    CompletionStage<InstanceLocation> locate(InstanceKey instance);
+
+    /** @param generations of the copies that shall run, without a staged one */
+    record InstanceLocation(Address node, Tenure tenure, List<Long> generations) {}
 
     /**
      * @param packageDigest lower-case hex SHA-256

@@ -91,7 +91,7 @@ public record JobRun(
         // The words for an image are its command already.
         List<String> arguments = role.options().hasImage() ? List.of() : cause.arguments();
         return new JobProtocol.Order(started.id(), started.runnerId(), view.deployment().owned(spec), arguments,
-                is(RunResult.State.STOPPING));
+                is(RunResult.State.STOPPING), isInteractive());
     }
 
     InstanceKey key(String deployment) {
