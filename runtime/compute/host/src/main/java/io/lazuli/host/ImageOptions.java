@@ -65,6 +65,11 @@ public record ImageOptions(
         return Stream.concat(dependsOn.stream(), startsAfter.stream()).distinct().toList();
     }
 
+    public ImageOptions withProcess(ImageProcess other) {
+        return new ImageOptions(reference, digest, manifests, webPort, other, health, files, anyPort, aliases, dependsOn,
+                startsAfter, filesDigest);
+    }
+
     public ImageOptions withDependencies(List<String> ready, List<String> started) {
         return new ImageOptions(
                 reference, digest, manifests, webPort, process, health, files, anyPort, aliases, ready, started, filesDigest);

@@ -118,6 +118,7 @@ final class ScriptedCloud implements AutoCloseable {
         new UpdateRoutes(deployments, packages, gateways::urls).addTo(routes);
         new PackageRoutes(packages, deployments).addTo(routes);
         new JobRoutes(deployments).addTo(routes);
+        ScriptedShells.routes().addTo(routes);
         ScriptedDatabases.routes(script).addTo(routes);
         ScriptedDatabases.archives(script).addTo(routes);
         ScriptedDatabases.conversions().addTo(routes);

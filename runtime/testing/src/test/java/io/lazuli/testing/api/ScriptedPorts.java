@@ -29,7 +29,7 @@ final class ScriptedPorts implements PortTunnels {
     }
 
     /** It answers only after the end of its input. */
-    private static final class Echo implements PortTunnels.Tunnel {
+    static final class Echo implements PortTunnels.Tunnel {
 
         private final Deque<byte[]> heard = new ArrayDeque<>();
         private final CompletableFuture<Void> ended = new CompletableFuture<>();

@@ -4,6 +4,7 @@ import io.lazuli.fabric.api.JobService.RunCause;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.host.IdentityOptions;
 import io.lazuli.host.ImageOptions;
+import io.lazuli.host.ImageProcess;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.JobOptions;
 import io.lazuli.host.NetworkOptions;
@@ -11,6 +12,8 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.SignInRule;
 import io.lazuli.host.packages.ProgramCommand;
+import io.lazuli.packing.ProfileWrapper;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,7 +25,7 @@ import java.util.stream.Stream;
  * Runs of any program with the package, settings and sandbox of a role whose own code never ends. The program is stored as
  * the role's command and the other words as arguments, which nodes pass on as they are. The stored role keeps its kind.
  *
- * <p>For an image of any kind the words replace the command, and the entrypoint stays.
+ * <p>For an image of any kind the words replace the command, and the entrypoint stays unless the run is interactive.
  */
 final class OneOffs {
 
@@ -83,8 +86,17 @@ final class OneOffs {
     static RoleSpec interactive(RoleSpec role, List<String> words) {
         RoleSpec run = running(role, words.getFirst());
         return !role.options().hasImage() ? run : run.withOptions(run.options()
-                .withImage(role.options().image().withDependencies(List.of(), List.of()))
+                .withImage(withoutEntrypoint(role.options().image()).withDependencies(List.of(), List.of()))
                 .withCommand(words.stream().map(OneOffs::escaped).toList()));
+    }
+
+    /** The entrypoint of a built application stays, because it only sets the variables of its profile. */
+    private static ImageOptions withoutEntrypoint(ImageOptions image) {
+        ImageProcess own = image.process();
+        // The last word is the wrapper's script, which may be that of another release.
+        List<String> wrapper = ProfileWrapper.WORDS.subList(0, ProfileWrapper.WORDS.size() - 1);
+        return Collections.indexOfSubList(own.entrypoint(), wrapper) == 0 ? image
+                : image.withProcess(new ImageProcess(true, List.of(), own.workingDirectory(), own.user(), own.stopSignal()));
     }
 
     private static String escaped(String word) {

@@ -16,6 +16,8 @@ import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.VersionSpec;
+import io.lazuli.host.ImageOptions;
+import io.lazuli.host.ImageProcess;
 import io.lazuli.host.ImageSupport;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
@@ -33,6 +35,7 @@ import io.lazuli.host.VolumeMount;
 import io.lazuli.host.VolumeOptions;
 import io.lazuli.host.VolumeVersion;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.packing.ProfileWrapper;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +88,62 @@ class JobPlannerTest {
         assertEquals(List.of(), run.order(view).arguments());
         assertEquals(List.of("--check", "$$(date)"), run.role().options().command());
         assertEquals(db.options().image(), run.role().options().image());
+    }
+
+    @Test
+    void theWordsOfAnInteractiveRunAreACommandForEveryKindOfRole() {
+        deploy("", 3, false);
+        for (String role : List.of("job", "worker", "web")) {
+            assertRefused("name of a program", startInteractive(role));
+            startInteractive(role, "sh", "-x");
+            after(0);
+            JobRun run = state.runs().getLast();
+            assertTrue(run.order(view).interactive());
+            assertEquals(Isolation.PROCESS, run.role().isolation());
+            assertEquals(List.of("sh"), run.role().options().command());
+            assertEquals(List.of("-x"), run.order(view).arguments());
+            assertEquals(List.of("sh", "-x"), OneOffs.asAsked(run).arguments());
+            report(State.FAILED);
+        }
+        assertStates(State.FAILED, State.FAILED, State.FAILED);
+    }
+
+    @Test
+    void anInteractiveRunOfAnImageHasNoEntrypointButThatOfItsProfile() {
+        RoleSpec job = ImageSamples.roles("job { kind = job, image = a, entrypoint = e, user = u, timeout = 5 s }")[0];
+        RoleOptions run = OneOffs.interactive(job, List.of("sh", "$(date)")).options();
+        assertEquals(new ImageProcess(true, List.of(), "", "u", ""), run.image().process());
+        assertEquals(List.of("sh", "$$(date)"), run.command());
+        assertEquals(0, run.job().timeoutMillis());
+
+        ImageOptions built = run.image().withProcess(new ImageProcess(true, ProfileWrapper.WORDS, "/app", "", ""));
+        assertEquals(built, OneOffs.interactive(job.withOptions(run.withImage(built)), List.of("sh")).options().image());
+    }
+
+    @Test
+    void anInteractiveRunNeitherHoldsUpNorMendsItsJob() {
+        deploy("@hourly", 0, false);
+        startInteractive("job", "sh");
+        after(0);
+        after(HOUR_MILLIS);
+        assertStates(State.RUNNING, State.RUNNING);
+        report(State.FAILED);
+        for (int i = 0; i < JobPlanner.KEPT_RUNS_PER_ROLE; i++) {
+            startInteractive("job", "sh");
+            after(1);
+            report(State.SUCCEEDED);
+        }
+        after(JobPlanner.MIN_KEEP_MILLIS);
+        assertEquals(1, setbacks().size());
+    }
+
+    @Test
+    void anInteractiveRunStartsBesideItsJobAndWaitsForANodeOnlySoLong() {
+        running(0);
+        startInteractive("job", "sh");
+        assertStates(State.RUNNING, State.PENDING);
+        after(JobPlanner.MAX_PENDING_INTERACTIVE_MILLIS);
+        assertStates(State.RUNNING, State.STOPPED);
     }
 
     @Test
@@ -429,6 +488,10 @@ class JobPlannerTest {
 
     private JobReply start(String role, String requestId) {
         return ask(new JobRequest.StartRun(role, requestId, List.of()));
+    }
+
+    private JobReply startInteractive(String role, String... words) {
+        return ask(new JobRequest.StartRun(role, "shell-" + state.revision(), List.of(words), Map.of(), 0, true));
     }
 
     private JobReply ask(JobRequest request) {
