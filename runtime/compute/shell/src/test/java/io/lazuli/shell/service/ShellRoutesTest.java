@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Call;
 import io.lazuli.api.RawRequest;
-import io.lazuli.gateway.routing.RouteTable;
+import io.lazuli.api.RouteTable;
 import io.lazuli.kernel.FormatLevel;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
