@@ -6,6 +6,7 @@ import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.host.program.ScriptProcess;
 import io.lazuli.host.sandbox.Sandbox;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.net.client.TrustFiles;
 import io.lazuli.packing.recipe.BuildPlan;
 import io.lazuli.packing.recipe.Language;
 import java.io.IOException;
@@ -69,6 +70,9 @@ final class NodeShell {
             Path home = Files.createDirectory(directories.scratch().resolve("home"));
             environment.put("HOME", show(sandbox, "home", home).toString());
             environment.putAll(variables);
+            // A JVM ignores HOME and TMPDIR.
+            environment.merge(TrustFiles.JAVA_VARIABLE, "\"-Duser.home=" + environment.get("HOME") + "\" \"-Djava.io.tmpdir="
+                    + environment.get("TMPDIR") + "\"", (given, own) -> own + " " + given);
             environment.put(BuildPlan.CACHE_VARIABLE, show(sandbox, "cache", directories.cache()).toString());
             ScriptProcess process = new ScriptProcess(host.programs(), sandbox, show(sandbox, "app", directories.source()));
             return processes.run(process, script, environment, hasSecrets, lines);

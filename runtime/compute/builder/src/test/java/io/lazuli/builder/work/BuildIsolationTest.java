@@ -54,6 +54,12 @@ class BuildIsolationTest {
     }
 
     @Test
+    void aJvmTakesTheBuildsHomeAndNotThatOfTheNodesUser() throws Exception {
+        assertEquals(DONE, new BuildNode(Files.createDirectory(directory.resolve("with space")), "")
+                .script(job(false), "java -XshowSettings:properties -version 2>&1 | grep -F \"user.home = $HOME\""));
+    }
+
+    @Test
     void aBuildNeverRunsWithoutItsSandbox() throws Exception {
         BuildNode node = new BuildNode(directory, "host.sandbox.program = no-such-program");
 
