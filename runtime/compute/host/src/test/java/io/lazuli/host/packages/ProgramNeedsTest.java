@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.ProgramSearch.Program;
 import io.lazuli.packing.Packer;
+import io.lazuli.packing.ProcfileRules;
 import io.lazuli.testsupport.TestSeed;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,6 +76,17 @@ class ProgramNeedsTest {
     void aPathThatLeadsIntoThePackageIsSearchedThere() throws Exception {
         assertEquals("", needsOf(List.of("binary"), "/usr/bin:bin"));
         assertEquals("binary", needsOf(List.of("binary"), "/usr/bin"));
+    }
+
+    @Test
+    void aProfileMayBringAnyProgram(@TempDir Path root) throws Exception {
+        Path app = Files.createDirectories(root.resolve("app/tools")).getParent();
+        Files.writeString(app.resolve("tools/gunicorn"), "");
+        Files.writeString(app.resolve(".profile"), "PATH=$HOME/tools:/opt/bin:$PATH");
+        Files.writeString(app.resolve("Procfile"), "web: gunicorn");
+        List<Program> programs = List.of(new Program("web", List.of("gunicorn"), ""), new Program("mail", List.of("ruby"), ""));
+        assertEquals(List.of("ruby false"), ProgramNeeds.of(Packer.pack(app, root, ProcfileRules.HEROKU).file(), programs)
+                .needs().stream().map(need -> need.program() + " " + need.certain()).toList());
     }
 
     @Test
