@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.ApiJson;
+import io.lazuli.packing.Packer;
 import io.lazuli.packing.ProcfileRules;
 import io.lazuli.testsupport.Area;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +34,7 @@ class HerokuRulesTest {
     }
 
     @Test
-    void linesWaitForScaleOrRunAlsoAfterARestore() throws IOException {
+    void linesWaitForScaleOrRunAlsoAfterARestore() throws Exception {
         Output first = deploy("lines", ProcfileRules.HEROKU, "release: test $DYNO$WORD = release.1hello\nmail: sleep 600\n"
                 + "seed: echo $DYNO says $WORD");
         assertTrue(first.error().contains("and not 'mail', 'seed'; 'lazuli scale lines ROLE=1'"), first.toString());
@@ -55,10 +55,11 @@ class HerokuRulesTest {
         assertTrue(get("lines/config").at("/build/heroku").asBoolean());
         Output run = cloud.command("run", "lines/seed");
         assertTrue(run.text().matches("(?s).*run\\.\\d+ says hello.*"), run.toString());
+        assertTrue(cloud.run("run", "lines/seed", "--", "ls").error().contains("would run and ignore these words"));
     }
 
     @Test
-    void aRunningRoleKeepsItsCountAndARollbackStartsNoLine() throws IOException {
+    void aRunningRoleKeepsItsCountAndARollbackStartsNoLine() throws Exception {
         deploy("counts", ProcfileRules.PLAIN, "mail: sleep 600\nseed: sleep 600");
         deploy("counts", ProcfileRules.PLAIN, "mail: sleep 600");
         deploy("counts", ProcfileRules.HEROKU, "mail: sleep 600\nseed: sleep 600");
@@ -68,7 +69,7 @@ class HerokuRulesTest {
     }
 
     @Test
-    void wrongSettingsForBuildsAreRefused() throws IOException {
+    void wrongSettingsForBuildsAreRefused() throws Exception {
         System.out.println(deploy("wrong", ProcfileRules.HEROKU, "seed: true"));
         for (String change : List.of("'settings': ['web.A=1']", "'settings': ['']", "'settings': [null]", "'secrets': ['A']",
                 "'settings': ['LAZULI_CACHE_DIR=/']", "'command': '\\u0000'")) {
@@ -78,21 +79,20 @@ class HerokuRulesTest {
         assertFalse(get("wrong/config").has("build"));
     }
 
-    private Output deploy(String name, ProcfileRules rules, String procfile) throws IOException {
+    private Output deploy(String name, ProcfileRules rules, String procfile) throws Exception {
         Path app = Files.createDirectories(root.resolve(name));
         Files.writeString(app.resolve("Procfile"), procfile);
         Files.writeString(app.resolve(".profile"), "export WORD=hello");
-        return rules == ProcfileRules.HEROKU ? cloud.command("deploy", app.toString(), "--min-ready=0", "--heroku")
-                : cloud.command("deploy", app.toString(), "--min-ready=0");
+        return cloud.command("deploy", Packer.pack(app, root, rules).file().toString(), "--name", name, "--min-ready=0");
     }
 
     private static int remember(String name, String fields) {
         String body = ("{'build': {" + fields + "}}").replace('\'', '"');
-        return cloud.http("node-1", "POST", "/v1/deployments/" + name + "/config", body).statusCode();
+        return cloud.http("node-1", "POST", "/api/v1/deployments/" + name + "/config", body).statusCode();
     }
 
     private static JsonNode get(String path) {
-        return ApiJson.tree(cloud.http("node-1", "GET", "/v1/deployments/" + path, "").body());
+        return ApiJson.tree(cloud.http("node-1", "GET", "/api/v1/deployments/" + path, "").body());
     }
 
     private static String counts(String name) {

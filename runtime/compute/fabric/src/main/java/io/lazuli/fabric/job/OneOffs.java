@@ -13,6 +13,7 @@ import io.lazuli.host.RoleOptions;
 import io.lazuli.host.SignInRule;
 import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.packing.ProfileWrapper;
+import io.lazuli.packing.ShellLine;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +32,7 @@ final class OneOffs {
 
     /** What the shell or {@code env} would take for something else, and what a node would expand. */
     private static final Pattern NO_PROGRAM = Pattern.compile("^\\s*$|^-|[=\\p{Cc}]|\\$\\(");
+    private static final Pattern READS_ARGUMENTS = Pattern.compile("\\$\\{?[@*1-9]");
     private static final JobOptions SIDE_BY_SIDE = new JobOptions("", JobOptions.DEFAULT.timeZone(), 0, true, 0);
 
     private OneOffs() {}
@@ -46,6 +48,12 @@ final class OneOffs {
         if (image && words.isEmpty() && !role.ownVolumes().isEmpty()) {
             return Optional.of("the image of role '" + role.name() + "' would run twice on one volume; " + run
                     + "COMMAND' runs another command of it");
+        }
+        List<String> command = role.options().command();
+        if (!image && !takesCommand(role) && !words.isEmpty() && ShellLine.followsHeroku(command)
+                && command.stream().noneMatch(READS_ARGUMENTS.asPredicate())) {
+            return Optional.of("the Procfile's line '" + role.name() + "' would run and ignore these words; 'lazuli run -i "
+                    + deployment + "/" + role.name() + " -- COMMAND' runs another command, and \"$@\" in the line takes them");
         }
         if (!takesCommand(role) || (image && !words.isEmpty())) {
             return Optional.empty();
