@@ -38,7 +38,6 @@ class HerokuRulesTest {
         Output first = deploy("lines", ProcfileRules.HEROKU, "release: test $DYNO$WORD = release.1hello\nmail: sleep 600\n"
                 + "seed: echo $DYNO says $WORD");
         assertTrue(first.error().contains("and not 'mail', 'seed'; 'lazuli scale lines ROLE=1'"), first.toString());
-        System.out.println(first);
         assertEquals("mail=0 release=0 seed=0", counts("lines"));
         cloud.command("scale", "lines", "mail=1");
         assertEquals(200, remember("lines", "'heroku': true, 'settings': ['PASSWORD=hunter2']"));
@@ -70,7 +69,7 @@ class HerokuRulesTest {
 
     @Test
     void wrongSettingsForBuildsAreRefused() throws Exception {
-        System.out.println(deploy("wrong", ProcfileRules.HEROKU, "seed: true"));
+        deploy("wrong", ProcfileRules.HEROKU, "seed: true");
         for (String change : List.of("'settings': ['web.A=1']", "'settings': ['']", "'settings': [null]", "'secrets': ['A']",
                 "'settings': ['LAZULI_CACHE_DIR=/']", "'command': '\\u0000'")) {
             assertEquals(400, remember("wrong", change), change);

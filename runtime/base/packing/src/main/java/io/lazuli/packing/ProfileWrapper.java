@@ -32,7 +32,7 @@ public final class ProfileWrapper {
             done
             [ "${HOME-}" != "$lazuli_top" ] || HOME=$lazuli_home
             [ "$1 ${2-}" = 'sh -c' ] || exec "$@"
-            lazuli_line='"$@"'
+            lazuli_line='exec "$@"'
             case "${4-} ${3-}" in
             '%s '*) lazuli_line=$3; shift 4;;
             *' %s'*) [ $$ = 1 ] || exec "$@";;

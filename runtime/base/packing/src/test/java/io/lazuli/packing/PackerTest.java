@@ -107,7 +107,8 @@ class PackerTest {
         Packed packed = Packer.pack(folder, scratch);
         assertEquals(List.of(".env.example", ".gitignore", "Procfile", "api/", "dist/", "dist/a.js"),
                 Folders.names(packed.file()));
-        assertEquals(List.of("Left out: .env, .git, pipe, api/.env.local, 1 path that .lazuliignore names."), packed.notes());
+        assertEquals(List.of("Left out: .env, .git, pipe, api/.env.local, 1 path that .lazuliignore names.",
+                Procfile.PLAIN_NOTE), packed.notes());
         assertTrue(packed.leftOutEnv());
     }
 
