@@ -25,6 +25,7 @@ export const areas = [
   { name: 'deployments', paths: /^\/deployments(\/|$)/, found: 'Deployments', icon: 'deployment' },
   { name: 'volumes', paths: /^\/volumes(\/|$)/, found: 'Volumes', icon: 'folder' },
   { name: 'images', paths: /^\/images(\/|$)/, found: 'Images', icon: 'layers' },
+  { name: 'builds', paths: /^\/builds(\/|$)/, found: 'Builds', icon: 'build' },
   { name: 'workflows', paths: /^\/workflows(\/|$)/, found: 'Workflows', icon: 'workflow' },
   {
     name: 'containers', paths: /^\/storage\/[^/]+\/containers(\/|$)/, found: 'Containers', icon: 'container', allowed: usesData,
@@ -67,6 +68,7 @@ const PAGES = [
   { title: 'Databases', path: '/databases', icon: 'database', words: 'sql postgresql', allowed: seesSome('database') },
   { title: 'Volumes', path: '/volumes', icon: 'folder', words: 'snapshots directories', allowed: seesSome('deployment') },
   { title: 'Images', path: '/images', icon: 'layers', words: 'docker oci registry', allowed: seesSome('deployment') },
+  { title: 'Builds', path: '/builds', icon: 'build', words: 'source commit dockerfile', allowed: seesSome('deployment') },
   { title: 'Reports', path: '/reports', icon: 'report', words: 'sql queries charts dashboards', allowed: mayRunReports },
   { title: 'Secrets', path: '/secrets', icon: 'lock', words: 'passwords', allowed: usesSecrets },
   { title: 'Partitions', path: '/partitions', icon: 'partitions', group: 'Watch', words: 'load balance', allowed: seesCloud },

@@ -82,6 +82,11 @@ class ConsoleIT {
     class Images extends ImageTests {}
 
     @Nested
+    @Needs(Prerequisite.GIT)
+    @Tag(Area.OPERATIONS)
+    class Builds extends BuildTests {}
+
+    @Nested
     @Tag(Area.OPERATIONS)
     class Workflows extends WorkflowTests {}
 

@@ -110,8 +110,8 @@ abstract class TeamTests extends ConsoleTests {
         page.keyboard().press("Enter");
         assertThat(heading()).hasText("Not allowed");
         assertThat(page.locator(".whoami")).containsText("reader of garden");
-        String[] menu = {"Overview", "Deployments", "Workflows", "Storage", "Databases", "Volumes", "Images", "Events", "Usage",
-            "Bills", "Projects", "Manual"};
+        String[] menu = {"Overview", "Deployments", "Workflows", "Storage", "Databases", "Volumes", "Images", "Builds", "Events",
+            "Usage", "Bills", "Projects", "Manual"};
         assertThat(page.locator(".menu a")).hasText(menu);
         for (String title : menu) {
             page.locator(".menu").getByText(title).click();

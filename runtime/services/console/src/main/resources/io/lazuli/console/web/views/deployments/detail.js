@@ -8,6 +8,7 @@ import { api, path } from '../../api.js';
 import { navigate } from '../../links.js';
 import { poll } from '../../live.js';
 import { acceptDrops, button, errorState, h, notice, pageHeader, patch, tabs, timeAgo, toast } from '../../ui/index.js';
+import { buildsCard } from '../builds/list.js';
 import { projectLink } from '../projects/parts.js';
 import { volumesCard } from '../volumes/list.js';
 import { remove, restartAll, start, stop } from './actions.js';
@@ -32,6 +33,7 @@ const TABS = [
   { id: 'requests', label: 'Requests', show: requestsTab, needs: role => role.urls },
   { id: 'entities', label: 'Entities', show: entitiesTab, needs: role => role.kind === 'entity', grant: 'operator' },
   { id: 'jobs', label: 'Jobs', show: jobsTab, needs: role => role.kind === 'job' },
+  { id: 'builds', label: 'Builds', show: (view, live) => buildsCard(view, live.name) },
   { id: 'history', label: 'History', show: historyTab },
   { id: 'settings', label: 'Settings', show: settingsTab, grant: 'operator' },
 ];

@@ -1,4 +1,5 @@
 import { badge, button, card, h, table, timeAgo } from '../../ui/index.js';
+import { buildHref, commitName } from '../builds/parts.js';
 import { rollBack } from './actions.js';
 import { capitalized, imageName, shortDigest, stateBadge } from './parts.js';
 
@@ -19,7 +20,10 @@ export async function historyTab(view, live) {
       { title: 'Made by', cell: ({ cause }) => CAUSES[cause] ?? cause },
       {
         title: 'Package',
-        cell: ({ packageDigest, images = {} }) => [shortDigest(packageDigest),
+        cell: ({ packageDigest, images = {}, build, commit }) => [shortDigest(packageDigest),
+          build && h('div', { class: 'small' },
+            h('a', { href: buildHref({ deployment: live.name, number: build }) }, `Build ${build}`),
+            commit && [' of commit ', commitName(commit)]),
           ...Object.entries(images).map(([role, image]) => h('div', { class: 'muted small' }, `${role}: `, imageName(image)))],
       },
       { title: 'When', class: 'nowrap', cell: ({ atMillis }) => timeAgo(atMillis) },

@@ -30,7 +30,7 @@ export async function search(text, signal) {
       href: deploymentHref(name, { tab: role.kind === 'job' ? 'jobs' : null }),
     }))),
     ...others.filter(({ name }) => words.some(word => name.includes(word))).flatMap(({ name, roles }) =>
-      ['logs', 'requests', ...roles.some(({ kind }) => kind === 'entity') ? ['entities'] : [], 'history', 'settings']
+      ['logs', 'requests', ...roles.some(({ kind }) => kind === 'entity') ? ['entities'] : [], 'builds', 'history', 'settings']
         .filter(tab => !['entities', 'settings'].includes(tab) || operated.some(deployment => deployment.name === name))
         .filter(tab => matches(`${name} ${tab}`))
         .map(tab => ({ title: `${name}: ${tab}`, href: deploymentHref(name, { tab }) }))),

@@ -7,7 +7,7 @@ const PAGE_BYTES = 64 << 10;
 const FULL_PAGE_BYTES = PAGE_BYTES / 2;
 const MAX_PARALLEL_READS = 3;
 const RECORD_START = /^(\d{4}-\d\d-\d\dT[\d:.]{12}Z) ([A-Z]+)(?: |$)/;
-const COLOR_CODES = /\u001b\[[\d;]*m/g;
+export const COLOR_CODES = /\u001b\[[\d;]*m/g;
 
 /** Gives `[{ stamp, level, text, source }]`. Lines without a time stamp, as in a stack trace, belong to the record before. */
 export function parseRecords(text, source) {
