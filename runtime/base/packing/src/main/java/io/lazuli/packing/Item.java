@@ -1,7 +1,9 @@
 package io.lazuli.packing;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 
 /** What a name in a folder or an archive stands for. */
@@ -21,7 +23,13 @@ sealed interface Item {
     }
 
     /** @param modifiedMillis 0 in an archive */
-    record File(long bytes, Mode mode, long modifiedMillis, Content content) implements Item {}
+    record File(long bytes, Mode mode, long modifiedMillis, Content content) implements Item {
+
+        static File ofText(String text) {
+            byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+            return new File(bytes.length, Mode.PLAIN, 0, () -> new ByteArrayInputStream(bytes));
+        }
+    }
 
     record Folder(Listing listing) implements Item {
 

@@ -1,8 +1,6 @@
 package io.lazuli.packing;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -116,8 +114,7 @@ public final class PackageDraft {
     }
 
     public void addText(String path, String text) throws PackingException {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        tree.add(path, new Item.File(bytes.length, Item.Mode.PLAIN, 0, () -> new ByteArrayInputStream(bytes)));
+        tree.add(path, Item.File.ofText(text));
     }
 
     /** @param scratch as for {@link Packer#pack} */

@@ -35,7 +35,7 @@ final class AppliedSettings {
 
     /** Most {@code .env} files have a {@code PORT}. A web program must listen where the cloud says. */
     private static boolean isAddressOf(RoleManifest role, String name) {
-        return role.kind() == RoleKind.WEB && role.isolation() == Isolation.PROCESS && !role.options().hasImage()
+        return role.kind() == RoleKind.WEB && role.isolation() == Isolation.PROCESS && !role.options().hasOwnImage()
                 && (ProgramVariables.PORTS.contains(name) || ProgramVariables.HOSTS.contains(name));
     }
 

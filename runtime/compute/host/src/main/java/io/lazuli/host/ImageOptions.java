@@ -24,6 +24,8 @@ public record ImageOptions(
         String filesDigest) {
 
     public static final ImageOptions NONE = of("", "", Map.of(), 0);
+    /** Begins the reference of an image that is a toolchain with a built application. No registry has such a name. */
+    public static final String BUILT_IN = "built in ";
 
     public ImageOptions {
         manifests = Map.copyOf(manifests);
@@ -54,6 +56,11 @@ public record ImageOptions(
     /** What lists show of it. */
     public ImageOptions summary() {
         return of(reference, digest, Map.of(), webPort);
+    }
+
+    /** Whether it holds the files of a package. Its role then has the variables, heap and volumes of a program. */
+    public boolean holdsApplication() {
+        return reference.startsWith(BUILT_IN);
     }
 
     public boolean hasDependencies() {

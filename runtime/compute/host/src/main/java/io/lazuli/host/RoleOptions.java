@@ -157,6 +157,11 @@ public record RoleOptions(
         return !image.digest().isEmpty();
     }
 
+    /** Whether it has an image that follows the conventions of Docker, and not those of a package. */
+    public boolean hasOwnImage() {
+        return hasImage() && !image.holdsApplication();
+    }
+
     /** Whether the role runs a command or an image, and not a class. */
     public boolean isProgram() {
         return hasImage() || !command.isEmpty();

@@ -44,7 +44,7 @@ final class OneOffs {
 
     static Optional<String> objection(String deployment, RoleSpec role, List<String> words) {
         String run = "'lazuli run " + deployment + "/" + role.name() + " -- ";
-        boolean image = role.options().hasImage();
+        boolean image = role.options().hasOwnImage();
         if (image && words.isEmpty() && !role.ownVolumes().isEmpty()) {
             return Optional.of("the image of role '" + role.name() + "' would run twice on one volume; " + run
                     + "COMMAND' runs another command of it");
@@ -83,11 +83,14 @@ final class OneOffs {
 
     static RoleSpec ofImage(RoleSpec role, List<String> words) {
         ImageOptions image = role.options().image();
+        // A job or worker of a built application takes arguments, as it does without an image.
+        List<String> kept =
+                words.isEmpty() || (image.holdsApplication() && !takesCommand(role)) ? role.options().command() : List.of();
         RoleSpec run = role.kind() == RoleKind.JOB || words.isEmpty() ? role.withNetwork(NetworkOptions.NONE) : running(role, "");
         // Whoever looks into a role that does not start must not wait for its dependencies.
         return run.withOptions(run.options()
                 .withImage(role.kind() == RoleKind.JOB ? image : image.withDependencies(List.of(), List.of()))
-                .withCommand(words.isEmpty() ? role.options().command() : words.stream().map(OneOffs::escaped).toList()));
+                .withCommand(Stream.concat(kept.stream(), words.stream().map(OneOffs::escaped)).toList()));
     }
 
     /** The words are the whole command, also of an image. A job's retries, timeout and dependencies do not apply. */

@@ -201,6 +201,15 @@ public final class ContainerFiles {
         return "+" + ids.inside(uid) + ":+" + ids.inside(gid);
     }
 
+    /** Of the image's user, in the image's own ids. */
+    public int uid() {
+        return user.uid();
+    }
+
+    public int gid() {
+        return user.gid();
+    }
+
     ImageUser user() {
         return user;
     }

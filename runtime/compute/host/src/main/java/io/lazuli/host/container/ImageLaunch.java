@@ -22,7 +22,7 @@ public record ImageLaunch(
         List<String> arguments, Map<String, String> environment, String workingDirectory, int stopSignal,
         ImageConfig.HealthCheck health) {
 
-    private static final String DEFAULT_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+    public static final String DEFAULT_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
     private static final long DEFAULT_CHECK_MILLIS = 30_000;
     private static final int DEFAULT_RETRIES = 3;
 

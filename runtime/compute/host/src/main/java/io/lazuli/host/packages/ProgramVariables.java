@@ -52,7 +52,7 @@ public final class ProgramVariables {
     }
 
     private static boolean isReserved(String name, RoleManifest role) {
-        return name.startsWith(OWN_PREFIX) || name.equals(STORAGE)
-                || (role.kind() == RoleKind.WEB && !role.options().hasImage() && (PORTS.contains(name) || HOSTS.contains(name)));
+        return name.startsWith(OWN_PREFIX) || name.equals(STORAGE) || (role.kind() == RoleKind.WEB
+                && !role.options().hasOwnImage() && (PORTS.contains(name) || HOSTS.contains(name)));
     }
 }

@@ -222,7 +222,8 @@ final class ServiceConf {
         List<String> command =
                 image.isPresent() ? ImageConf.words(reader, ImageConf.COMMAND) : command(reader, kind, defaultCode);
         boolean program = image.isPresent() || !command.isEmpty();
-        boolean java = image.isEmpty() && ProgramCommand.isJava(command);
+        boolean java = ProgramCommand.isJava(command)
+                && (image.isEmpty() || reader.string(ImageConf.IMAGE).startsWith(ImageOptions.BUILT_IN));
         String roleClass = program ? "" : roleClass(name, reader, defaultCode);
         if (kind == RoleKind.JOB && object.containsKey("instances")) {
             throw reader.wrong("instances", "a job has runs and no instances; remove this key");

@@ -7,6 +7,7 @@ import io.lazuli.host.RoleOptions;
 import io.lazuli.host.VolumeMount;
 import io.lazuli.host.VolumeOptions;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.packing.ApplicationLayer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -89,8 +90,9 @@ public final class VolumeConf {
         boolean program = job.options().isProgram();
         if (!keys.has(VOLUMES_OF)) {
             // The volume of an image is mostly that of a server, which a migration needs running.
-            List<RoleManifest> folders = owners.stream().filter(owner -> !owner.options().hasImage()).toList();
-            return program && !job.options().hasImage() && job.options().beforeUpdate() > 0 && !folders.isEmpty()
+            List<RoleManifest> folders = owners.stream().filter(owner -> !owner.options().hasOwnImage())
+                    .filter(owner -> owner.options().hasImage() == job.options().hasImage()).toList();
+            return program && !job.options().hasOwnImage() && job.options().beforeUpdate() > 0 && !folders.isEmpty()
                     ? Optional.of(defaultOwner(keys, job, folders)) : Optional.empty();
         }
         String named = keys.stringOrEmpty(VOLUMES_OF);
@@ -172,8 +174,10 @@ public final class VolumeConf {
         SettingsReader volume = block.under(name);
         long sizeBytes = volume.has(SIZE) ? volume.bytesIn(SIZE, PackageLimits.MIN_VOLUME_BYTES, PackageLimits.MAX_VOLUME_BYTES)
                 : PackageLimits.DEFAULT_VOLUME_BYTES;
-        String path = options.hasImage() ? ImageVolumes.path(volume, name, declared)
+        String path = options.hasOwnImage() ? ImageVolumes.path(volume, name, declared)
                 : volume.has(PATH) ? VolumePaths.read(volume, PATH) : name;
-        return Optional.of(new VolumeMount(name, path, sizeBytes));
+        VolumeMount mount = new VolumeMount(name, path, sizeBytes);
+        return Optional.of(options.image().holdsApplication() && mount.isInPackage()
+                ? new VolumeMount(name, ApplicationLayer.DIRECTORY + "/" + path, sizeBytes) : mount);
     }
 }

@@ -3,6 +3,7 @@ package io.lazuli.host.program;
 import ch.qos.logback.core.Context;
 import io.lazuli.host.ImageOptions;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
 import io.lazuli.host.StartFailure;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.container.Container;
@@ -87,7 +88,10 @@ final class ImageProgram implements Program {
         given.putAll(admission.variables());
         run.volumes().spec().options().volumes().mounts()
                 .forEach(mount -> given.put(VolumeMounts.variableOf(mount), files.absolute(mount.path())));
-        return ImageLaunch.of(image, code.options(), code.arguments(), defaults, given);
+        given.putAll(ApplicationLaunch.variables(code.options()));
+        RoleOptions role =
+                ApplicationLaunch.withJavaOptions(code.options(), code.memoryMib(), given, code.grant().secrets().keySet());
+        return ImageLaunch.of(image, role, code.arguments(), defaults, given);
     }
 
     private void furnish(ContainerFiles files) throws IOException, InvalidPackageException, InterruptedException {
