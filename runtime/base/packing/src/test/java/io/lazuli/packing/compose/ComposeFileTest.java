@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.packing.Packed;
+import io.lazuli.packing.image.ImageLock;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,6 +50,28 @@ class ComposeFileTest {
 
     private void assertRefused(String text, String... beginnings) {
         assertLines(assertThrows(ComposeException.class, () -> read(text)).getMessage().lines().toList(), beginnings);
+    }
+
+    @Test
+    void servicesShareTheImageOfOneBuildUnlessNothingIsBuilt() throws Exception {
+        write("app/Dockerfile", "FROM scratch");
+        ComposeFile file = read("""
+                services:
+                  mail: {image: "shop:latest"}
+                  my_app: {image: shop, build: &b {context: app, target: prod, args: [A=1=2, OF_SHELL, UNSET]}}
+                  cron: {image: other, build: *b}
+                """);
+        assertEquals(Map.of("my-app", new ComposeBuild(folder.resolve("app"), "Dockerfile", Optional.empty(), "prod",
+                Map.of("A", "1=2", "OF_SHELL", "shell"))), file.builds());
+        assertEquals(List.of(ImageLock.builtReference("my-app")), ImageLock.references(file.serviceConf(Optional.empty())));
+        assertEquals("shop", roles(ComposeFile.read(folder.resolve("compose.yaml"), Map.of(), List.of(), List.of(), false))
+                .getString("my-app.image"));
+        assertRefused("""
+                services:
+                  a: {build: "https://git.invalid/a.git"}
+                  b: {build: {context: app, ssh: [default]}}
+                  c: {build: {context: app, dockerfile: Other}}
+                """, "2: 'build' takes no address", "3: 'ssh' cannot be honoured", "4: 'build' finds no Other");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -23,11 +24,20 @@ final class BuildGuard {
     private BuildGuard() {}
 
     /** Refuses before the build what the cloud would refuse after it. */
-    static void check(AdminClient admin, String name, boolean staged, Overrides given) {
+    static void check(AdminClient admin, Console console, String name, boolean staged, Overrides given) {
         Optional<UpdateApi.History> history = history(admin, name);
+        if (staged && history.isEmpty()) {
+            throw new CliException("there is no deployment '" + name + "' to stage a version of; deploy it without --staged");
+        }
+        if (!staged && history.filter(all -> all.staged() != null && all.versions().stream()
+                .max(Comparator.comparingInt(UpdateApi.Version::version)).orElseThrow().cause().equals("stage")).isPresent()) {
+            throw new CliException("a version of '" + name + "' is staged; add --staged to replace it, or run 'lazuli swap "
+                    + name + "' or 'lazuli swap " + name + " --discard' first");
+        }
+        // A deploy may replace one that cannot be undone.
         if (history.map(UpdateApi.History::update).filter(update -> update.stage().equals(PAUSED)).isPresent()) {
-            throw new CliException("an update of '" + name + "' is paused; go on with 'lazuli resume " + name
-                    + "', or cancel it with 'lazuli rollback " + name + "'");
+            console.note("lazuli: warning: an update of '" + name + "' is paused, so the cloud may refuse the build's result; "
+                    + "'lazuli resume " + name + "' goes on with it, and 'lazuli rollback " + name + "' cancels it");
         }
         if (!given.secrets().isEmpty()) {
             checkSecrets(Lookup.find(admin, DeploymentApi.SHOW, new OfDeployment(name))

@@ -134,7 +134,7 @@ public final class DeployCommand extends UpdateCommand {
         if (planned.target().guessed() && application.isPackedByBuild()) {
             refuseToReplace(adminBefore(planned.setup()), deployment, application.label());
         }
-        BuildGuard.check(adminBefore(planned.setup()), deployment, staged, given);
+        BuildGuard.check(adminBefore(planned.setup()), console(), deployment, staged, given);
         beginSetup(planned.setup(), deployment, false);
         Application.Built built;
         try {

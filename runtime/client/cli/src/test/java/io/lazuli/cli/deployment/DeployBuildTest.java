@@ -1,0 +1,124 @@
+package io.lazuli.cli.deployment;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.cli.StubAdmin;
+import io.lazuli.cli.Terminal;
+import io.lazuli.kernel.files.FileDigest;
+import io.lazuli.packing.SourceFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DeployBuildTest {
+
+    private static final String BUILDS = "/deployments/shop/builds";
+    private static final String WOULD_BUILD = "# The cloud would build shop";
+
+    private final StubAdmin cloud = new StubAdmin().answers("GET /builds", 200, "{\"builds\":[],\"supported\":true}");
+    private Path shop;
+
+    @BeforeEach
+    void makeFolder(@TempDir Path temp) throws IOException {
+        shop = Files.createDirectory(temp.resolve("shop"));
+    }
+
+    @AfterEach
+    void stop() {
+        cloud.close();
+    }
+
+    private void write(String name, String text) throws IOException {
+        Files.writeString(shop.resolve(name), text);
+    }
+
+    private Terminal.Output deploy(String flags) {
+        return new Terminal(Map.of("HOME", shop.toString())).run("deploy " + shop + " --endpoint=" + cloud.url() + " " + flags);
+    }
+
+    private static void assertHas(String part, Terminal.Output output) {
+        assertTrue((output.out() + output.err()).contains(part), output::toString);
+    }
+
+    private static String build(String state, String text, int nextOffset) {
+        return """
+                {"deployment":"shop","number":1,"state":"%s","reason":"","endedAtMillis":%s,"log":{"text":"%s","nextOffset":%d}}
+                """.formatted(state, state.equals("Running") ? null : 1, text, nextOffset);
+    }
+
+    @Test
+    void aFlagGoesBeforeWhatIsRememberedAndThatBeforeTheFolder() throws IOException {
+        write("Procfile", "web: a\nseed: b");
+        write("requirements.txt", "");
+        assertHas("With --build the cloud would build it", deploy("--dry-run"));
+        assertHas(WOULD_BUILD, deploy("--dry-run --build"));
+        cloud.answers("GET /deployments/shop/config", 200, "{\"build\":{\"build\":true,\"command\":\"make\",\"heroku\":true}}");
+        assertHas(WOULD_BUILD + " (build command)", deploy("--dry-run"));
+        assertHas("instances = 0", deploy("--dry-run --no-build"));
+        assertFalse(deploy("--dry-run --no-build --no-heroku").out().contains("instances = 0"));
+        assertTrue(cloud.requests().stream().allMatch(request -> request.startsWith("GET ")));
+    }
+
+    @Test
+    void anEarlierReleaseIsAskedForNoBuild() throws IOException {
+        cloud.answers("GET /builds", 404, "{\"error\":{\"code\":\"NotFound\",\"message\":\"\"}}");
+        write("package.json", "{\"scripts\":{\"start\":\"a\"},\"dependencies\":{\"a\":\"\"}}");
+        assertHas("node_modules is missing", deploy(""));
+        assertHas("upgrade all nodes first", deploy("--build"));
+        assertHas("upgrade all nodes first", deploy("--heroku"));
+        Files.createDirectories(shop.resolve("node_modules/a"));
+        assertFalse(deploy("--dry-run").err().contains("--build"));
+    }
+
+    @Test
+    void aDockerfileTakesTheFlagsOfAnImageOrTheRolesBesideItAlsoWithoutACloud() throws IOException {
+        cloud.close();
+        write("Dockerfile", "FROM scratch");
+        assertHas("port = 8080", deploy("--dry-run"));
+        assertHas("# Set by hand: worker.command=[\"a\"]", deploy("--dry-run --kind worker -- a"));
+        write("service.conf", "roles.mail { kind = worker, command = [a] }");
+        assertHas("roles.mail.image = \"lazuli.invalid/dockerfile\"", deploy("--dry-run --build"));
+    }
+
+    @Test
+    void mistakesCostNoBuild() throws IOException {
+        write("Procfile", "web: a");
+        cloud.answers("GET /secrets", 200, "{\"project\":\"default\",\"secrets\":[]}");
+        Map.of("--no-build", "give either", "--port 80", "is only for one image", "--set a", "is not a setting",
+                "--staged", "without --staged", "--secret A=b", "lacks the secret", "--setup", "leave out --setup",
+                "--build-secret A", "KEY=NAME").forEach((flags, message) -> assertHas(message, deploy("--build " + flags)));
+        assertTrue(cloud.requests().stream().allMatch(request -> request.startsWith("GET ")));
+    }
+
+    @Test
+    void theLogGoesOnAfterAnOutageAndAFailedBuildDeploysNothing() throws Exception {
+        write("Procfile", "web: a");
+        String digest = FileDigest.of(SourceFolder.of(shop, Map.of()).select().pack(shop.getParent()).file());
+        String second = "GET " + BUILDS + "/1?offset=9&waitMillis=5000";
+        cloud.answers("POST " + BUILDS, 201, build("Running", "", 0))
+                .answers("PUT " + BUILDS + "/1/source?digest=" + digest, 200, build("Running", "", 0))
+                .answers("GET " + BUILDS + "/1?offset=0&waitMillis=5000", 200, build("Running", "\\u001b[31mone\\r\\n", 9))
+                .answers(second, 503, "{}").on(second, () -> cloud.answers(second, 200, build("Failed", "two\\n", 13)));
+
+        Terminal.Output output = deploy("--build --json");
+
+        assertHas("\none\ntwo\n{\"error\"", output);
+        assertEquals(List.of(1, "", second), List.of(output.status(), output.out(), cloud.requests().getLast()));
+    }
+
+    @Test
+    void aBuildWhoseSourceIsRefusedIsStopped() throws IOException {
+        write("Procfile", "web: a");
+        cloud.answers("POST " + BUILDS, 201, build("Running", "", 0))
+                .answers("POST " + BUILDS + "/1/stop", 200, build("Stopped", "", 0));
+        assertHas("Build 1 of shop was stopped", deploy("--build"));
+    }
+}
