@@ -99,8 +99,13 @@ public final class RoleFinder {
         if (tree.file("META-INF/application.xml").isPresent()) {
             return Optional.of("this is an EAR, which needs a full Jakarta EE server; a WAR of it may run alone");
         }
-        Optional<String> compose = tree.list("").stream().filter(name -> name.matches("(docker-)?compose\\.ya?ml")).findFirst();
-        return buildAdvice(tree).or(() -> compose.map(name -> "to run the services of " + name + ", deploy that file"));
+        return buildAdvice(tree).or(() -> composeAdvice(tree));
+    }
+
+    /** For a folder with a compose file, which a deploy of the folder does not read. */
+    public static Optional<String> composeAdvice(Tree tree) {
+        return tree.list("").stream().filter(name -> name.matches("(docker-)?compose\\.ya?ml")).findFirst()
+                .map(name -> "to run the services of " + name + ", deploy that file");
     }
 
     private static Optional<String> buildAdvice(Tree tree) {

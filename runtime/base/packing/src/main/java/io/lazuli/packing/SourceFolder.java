@@ -27,7 +27,7 @@ public final class SourceFolder implements Closeable {
     private static final String ADDED_DOCKERFILE = ".lazuli.Dockerfile";
     private static final String MAVEN_RESOURCES = "src/main/resources/";
     private static final List<String> OUTLINED = Stream.concat(RoleFinder.SERVICE_CONFS.stream(),
-            Stream.of(MAVEN_RESOURCES + JavaArchive.SERVICE_CONF)).toList();
+            Stream.of(DOCKERFILE, MAVEN_RESOURCES + JavaArchive.SERVICE_CONF)).toList();
     private static final Pattern WANTED_PATH = Pattern.compile("![^*?\\[\\\\]+");
 
     private final Item.Folder top;
@@ -103,10 +103,15 @@ public final class SourceFolder implements Closeable {
         return BuildNeed.of(top);
     }
 
-    /** The top and the folders that may have a {@code service.conf}, whatever Git ignores. */
+    /** The top and the folders on the way to a {@code service.conf} or a Dockerfile, whatever Git ignores. */
     public Tree outline() throws IOException, PackingException {
-        return Selection.of(top, names -> OUTLINED.stream().anyMatch(path -> path.startsWith(String.join("/", names) + "/")))
-                .tree();
+        Tree first = along(OUTLINED);
+        List<String> targets = OUTLINED.stream().flatMap(path -> first.resolve(path).stream()).toList();
+        return OUTLINED.containsAll(targets) ? first : along(Stream.concat(OUTLINED.stream(), targets.stream()).toList());
+    }
+
+    private Tree along(List<String> paths) throws IOException, PackingException {
+        return Selection.of(top, names -> paths.stream().anyMatch(path -> path.startsWith(String.join("/", names) + "/"))).tree();
     }
 
     public Optional<String> serviceConf() throws IOException, PackingException {
@@ -184,10 +189,10 @@ public final class SourceFolder implements Closeable {
     }
 
     /** Finds it whatever is ignored; in an archive only at the top. */
-    private Optional<Item.File> file(String path) throws IOException {
+    private Optional<Item.File> file(String path) throws IOException, PackingException {
         Optional<Path> onDisk = disk.map(folder -> folder.resolve(path)).filter(Files::exists);
         Item item = onDisk.isPresent() ? DiskFolder.itemAt(onDisk.get()) : top.listing().list().get(path);
-        return item instanceof Item.File file ? Optional.of(file) : Optional.empty();
+        return item instanceof Item.File file ? Optional.of(file) : outline().file(path);
     }
 
     /** Empty without git, and for a folder of which no repository tracks anything. */

@@ -13,6 +13,7 @@ import io.lazuli.packing.BuildNeed;
 import io.lazuli.packing.Packer;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.ProcfileRules;
+import io.lazuli.packing.RoleFinder;
 import io.lazuli.packing.SourceFolder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -85,7 +86,7 @@ final class Application implements AutoCloseable {
             refuseImageFlags();
         }
         Optional<ImageApplication.DefaultName> target = request.name() == null ? defaultName(source) : givenName();
-        BuildConfig remembered = target.map(known -> cloud.remembered(known.name())).orElse(BuildConfig.NONE);
+        BuildConfig remembered = target.map(known -> remembered(source, known.name())).orElse(BuildConfig.NONE);
         rules = flags.rules(remembered);
         BuildNeed need = flags.declinesBuild() ? BuildNeed.NONE
                 : flags.asksForBuild() || remembered.build() ? BuildNeed.REQUIRED : source.need();
@@ -97,10 +98,24 @@ final class Application implements AutoCloseable {
         }
     }
 
+    /** A fault of the folder is named before the lack of a cloud. */
+    private BuildConfig remembered(SourceFolder source, String deployment) {
+        try {
+            return cloud.remembered(deployment);
+        } catch (CliException unreachable) {
+            if (flags.declinesBuild()
+                    || (!flags.asksForBuild() && LocalPackage.packing(label(), source::need) != BuildNeed.REQUIRED)) {
+                pack().close();
+            }
+            throw unreachable;
+        }
+    }
+
     private void planBuild(SourceFolder source, ImageApplication.DefaultName target, BuildConfig remembered)
             throws IOException, PackingException {
         if (!flags.asksForBuild() && !remembered.build()) {
             console.note(label() + " needs a build. The deployment remembers that until --no-build.");
+            RoleFinder.composeAdvice(source.outline()).ifPresent(advice -> console.note("lazuli: warning: " + advice));
         }
         if (flags.declinesHeroku()) {
             console.note("lazuli: warning: a folder that is built has Heroku's rules in spite of --no-heroku");
