@@ -140,7 +140,7 @@ class FoldersTest {
     }
 
     private static void assertRefused(String said, Path source) {
-        Output output = cloud.run("deploy", source.toString());
+        Output output = cloud.run("deploy", source.toString(), "--no-build");
         assertEquals(1, output.status());
         assertTrue(output.error().contains(said), output.error());
     }
