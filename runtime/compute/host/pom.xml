@@ -24,4 +24,21 @@
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- The tests of sessions need a terminal, so they run a node agent in the module of shells. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <executions><execution>
+          <goals><goal>test-jar</goal></goals>
+          <configuration><includes>
+            <include>**/agent/*Fixture*.class</include>
+            <include>**/agent/EmptyNetworks*.class</include>
+            <include>**/agent/FakeVolumes*.class</include>
+          </includes></configuration>
+        </execution></executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -10,6 +10,8 @@ import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.ids.IdSpace;
 import io.lazuli.host.image.UnpackedImage;
 import io.lazuli.host.network.NetworkNamespace;
+import io.lazuli.host.session.OpenSession;
+import io.lazuli.host.session.SessionEntry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 public final class Container implements AutoCloseable {
 
     /** With {@code --rootless} it goes on when it cannot make a cgroup. */
-    private static final String RUNC = "runc --root " + ContainerFiles.STAGE + "/state --rootless true ";
+    static final String RUNC = "runc --root " + ContainerFiles.STAGE + "/state --rootless true ";
     private static final long POLL_MILLIS = 4;
     private static final int MAX_OUTPUT_BYTES = 64 << 10;
 
@@ -37,6 +39,7 @@ public final class Container implements AutoCloseable {
     private ContainerFiles files;
     private RuntimeConfig config;
     private boolean buildsImages;
+    private boolean idle;
     /** Empty before the start, and if it has ended at once. */
     private Optional<ProcessHandle> program = Optional.empty();
     private Optional<StopSignal> stop = Optional.empty();
@@ -82,7 +85,8 @@ public final class Container implements AutoCloseable {
         shell.run("runc cannot be started", firstLine + "ln -s /proc/self/fd/0 config.json");
         Path started = directory.resolve("pid");
         shell.runLast("printf %s " + quote(config.container(ContainerFiles.ROOT, files.hostname(), files.binds())) + " | "
-                + RUNC + "run --no-new-keyring --pid-file " + quote(started) + " " + id + " 2>&1");
+                + RUNC + (idle ? "create" : "run") + " --no-new-keyring --pid-file " + quote(started) + " " + id + " 2>&1"
+                + (idle ? " && wait" : ""));
         while (!Files.exists(started)) {
             if (leader().waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS) && !Files.exists(started)) {
                 throw new StartFailure(StartFailure.Kind.LASTING, ContainerErrors.ofStart(
@@ -91,6 +95,16 @@ public final class Container implements AutoCloseable {
         }
         // The pid in the file is that of the shell's namespace.
         program = shell.handle().descendants().filter(process -> ProcessStatus.of(process).isInit()).findAny();
+    }
+
+    /** Before {@link #start}, which then runs no program. Pid 1 stays a waiting process of runc, and sessions can enter. */
+    public void stayIdle() {
+        idle = true;
+    }
+
+    /** After the start. Any thread. */
+    public SessionEntry enter(List<String> command, OpenSession session) throws IOException {
+        return new ContainerEntry(shell.handle(), id, config.session(command, session));
     }
 
     /** It ends with the program, and has its output and its exit code. */

@@ -45,6 +45,11 @@ record ProcessStatus(String text) {
         return field("NSpid").endsWith("\t1");
     }
 
+    /** Whether it has this pid in the namespace above its own. */
+    boolean hasOuterPid(String pid) {
+        return field("NSpid").matches(".*\t" + pid + "\t[0-9]+");
+    }
+
     boolean catches(int signal) {
         return isIn("SigCgt", signal);
     }

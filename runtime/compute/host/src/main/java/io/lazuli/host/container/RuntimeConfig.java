@@ -2,6 +2,7 @@ package io.lazuli.host.container;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lazuli.host.ids.IdSpace;
+import io.lazuli.host.session.OpenSession;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,16 @@ record RuntimeConfig(ImageLaunch launch, ImageUser user, boolean subordinateIds,
 
     String healthCheck() {
         return json(process(launch.health().command()));
+    }
+
+    String session(List<String> arguments, OpenSession session) {
+        Map<String, String> variables = new TreeMap<>(launch.environment());
+        variables.putAll(session.variables());
+        Map<String, Object> process = new TreeMap<>(process(arguments));
+        process.put("env", variables.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue()).toList());
+        session.terminal().ifPresent(terminal -> process.putAll(
+                Map.of("terminal", true, "consoleSize", Map.of("width", terminal.columns(), "height", terminal.rows()))));
+        return json(process);
     }
 
     private Map<String, ?> process(List<String> arguments) {

@@ -10,6 +10,7 @@ import io.lazuli.host.process.RoleHost;
 import io.lazuli.host.program.ProgramFiles;
 import io.lazuli.host.program.RunVolumes;
 import io.lazuli.host.room.NodeResources;
+import io.lazuli.host.session.SessionMode;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -24,8 +25,8 @@ public interface CodeHost {
     /** For a program. The events come from other threads. */
     static CodeHost ofProgram(
             InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files, NodeResources room,
-            Function<CodeSpec, RunVolumes> volumes, Consumer<CodeEvent> events) {
-        return new ProgramCodeHost(logs, storage, environment, files, room, volumes, events);
+            Function<CodeSpec, RunVolumes> volumes, SessionMode mode, Consumer<CodeEvent> events) {
+        return new ProgramCodeHost(logs, storage, environment, files, room, volumes, mode, events);
     }
 
     /** For a class in that role host. */

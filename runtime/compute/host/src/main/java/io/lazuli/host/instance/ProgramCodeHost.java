@@ -10,6 +10,7 @@ import io.lazuli.host.program.ProgramFiles;
 import io.lazuli.host.program.ProgramRun;
 import io.lazuli.host.program.RunVolumes;
 import io.lazuli.host.room.NodeResources;
+import io.lazuli.host.session.SessionMode;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -24,26 +25,29 @@ final class ProgramCodeHost implements CodeHost {
     private final NodeResources nodeResources;
     private final Consumer<CodeEvent> events;
     private final Function<CodeSpec, RunVolumes> openVolumes;
+    private final SessionMode mode;
     private RunVolumes volumes;
     private ProgramRun running;
 
     /** @param events is called from other threads */
     ProgramCodeHost(
             InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files,
-            NodeResources nodeResources, Function<CodeSpec, RunVolumes> openVolumes, Consumer<CodeEvent> events) {
+            NodeResources nodeResources, Function<CodeSpec, RunVolumes> openVolumes, SessionMode mode,
+            Consumer<CodeEvent> events) {
         this.logs = logs;
         this.storage = storage;
         this.environment = environment;
         this.files = files;
         this.nodeResources = nodeResources;
         this.openVolumes = openVolumes;
+        this.mode = mode;
         this.events = events;
     }
 
     @Override
     public void start(CodeSpec code) {
         volumes = openVolumes.apply(code);
-        running = ProgramRun.start(code, logs, storage, environment, files, nodeResources, volumes, events);
+        running = ProgramRun.start(code, logs, storage, environment, files, nodeResources, volumes, mode, events);
     }
 
     @Override

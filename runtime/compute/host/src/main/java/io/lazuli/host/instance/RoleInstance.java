@@ -28,6 +28,7 @@ import io.lazuli.host.process.RoleHost;
 import io.lazuli.host.program.ProgramFiles;
 import io.lazuli.host.program.ProgramVolumes;
 import io.lazuli.host.room.NodeResources;
+import io.lazuli.host.session.SessionMode;
 import io.lazuli.host.session.SessionRegistry;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
@@ -179,7 +180,8 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
             ActorRef<Command> self = context.getSelf();
             return new ProgramCodeHost(surroundings.logs(), surroundings.storage(), surroundings.settings().environment(),
                     surroundings.programFiles(), surroundings.room(),
-                    code -> surroundings.volumes().open(spec, code, reason -> { }), event -> self.tell(new CodeHeard(event)));
+                    code -> surroundings.volumes().open(spec, code, reason -> { }),
+                    new SessionMode.Beside(surroundings.sessions()), event -> self.tell(new CodeHeard(event)));
         });
     }
 

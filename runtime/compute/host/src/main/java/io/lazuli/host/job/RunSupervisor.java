@@ -22,6 +22,7 @@ import io.lazuli.host.log.Mask;
 import io.lazuli.host.packages.RoleJars;
 import io.lazuli.host.process.RoleHost;
 import io.lazuli.host.program.ProgramExit;
+import io.lazuli.host.session.SessionMode;
 import io.lazuli.kernel.Failures;
 import java.time.Duration;
 import java.util.Optional;
@@ -167,6 +168,9 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
     }
 
     private Behavior<Command> start(Prepared prepared) {
+        if (order.interactive() && spec.isolation() != Isolation.PROCESS) {
+            return fail("an interactive run needs a command");
+        }
         host = codeHost();
         code = new CodeSpec(
                 spec.key(), spec.generation(), 1, RoleKind.JOB, spec.roleClass(), spec.settings(), spec.stopTimeoutMillis(),
@@ -189,9 +193,11 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
         if (spec.isolation() == Isolation.PROCESS) {
             ActorRef<Command> self = getContext().getSelf();
             Consumer<String> evict = reason -> self.tell(new Stop(RunResult.of(State.FAILED, reason)));
+            SessionMode mode = !order.interactive() ? new SessionMode.None() : new SessionMode.Interactive(
+                    node.shared().sessions(), () -> self.tell(new Stop(RunResult.of(State.STOPPED, ""))));
             return CodeHost.ofProgram(logs, node.shared().storage(), node.shared().settings().environment(),
                     node.shared().programFiles(), node.shared().room(), run -> node.shared().volumes().open(spec, run, evict),
-                    events::tell);
+                    mode, events::tell);
         }
         RoleHost.Surroundings surroundings = new RoleHost.Surroundings(
                 node.shared().settings(), node.shared().storage(), logs, node.logs().directory(key, spec.generation()),
@@ -252,6 +258,10 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
     }
 
     private Behavior<Command> finish(RunResult result) {
+        if (result.hasEnded()) {
+            node.shared().sessions().callerOf(spec.copy())
+                    .ifPresent(caller -> caller.refuse(result.error().isEmpty() ? "the run was stopped" : result.error()));
+        }
         finished.accept(result);
         return Behaviors.stopped();
     }

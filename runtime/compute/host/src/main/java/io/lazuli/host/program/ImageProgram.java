@@ -19,11 +19,13 @@ import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageFiles;
 import io.lazuli.host.room.ResourceConsumer;
 import io.lazuli.host.unsaved.WriteWatch;
+import io.lazuli.packing.ProfileWrapper;
 import io.lazuli.packing.image.ImageConfig;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,16 +124,29 @@ final class ImageProgram implements Program {
                 health = Optional.of(
                         new ContainerHealth(container, launch.health(), code.errorMask(), run.volumes()::pausedNanos));
             }
-            return supervisor.supervise(new Started(container, health), consumer);
+            return supervisor.supervise(new Started(container, health), consumer,
+                    (command, session) -> container.enter(wordsOf(command, launch), session));
         } finally {
             health.ifPresent(ContainerHealth::close);
         }
+    }
+
+    /** A further command skips the entrypoint, as in Docker, unless that is the profile's wrapper. */
+    private static List<String> wordsOf(List<String> command, ImageLaunch launch) {
+        if (command.isEmpty()) {
+            return launch.arguments();
+        }
+        return Collections.indexOfSubList(launch.arguments(), ProfileWrapper.WORDS) == 0
+                ? Stream.concat(ProfileWrapper.WORDS.stream(), command.stream()).toList() : command;
     }
 
     private void start(Container container, ImageLaunch launch, ResourceConsumer consumer)
             throws IOException, InterruptedException {
         ProcessHandle root = container.leader().toHandle();
         consumer.enter(root, root);
+        if (run.interactive()) {
+            container.stayIdle();
+        }
         try {
             container.start(launch, run.volumes().enter(root.pid(), consumer), consumer.cgroups());
         } catch (StartFailure e) {

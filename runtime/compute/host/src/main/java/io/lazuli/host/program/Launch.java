@@ -77,6 +77,16 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
         return new Launch(JAVA_HOME.resolve("bin/java").toString(), arguments, environment, hidden ? options : List.of());
     }
 
+    Launch withProgram(String executable) {
+        return new Launch(executable, arguments, environment, secretOptions);
+    }
+
+    Launch withVariables(Map<String, String> further) {
+        Map<String, String> variables = new TreeMap<>(environment);
+        variables.putAll(further);
+        return new Launch(program, arguments, variables, secretOptions);
+    }
+
     /** @param first whether its programs hide those of the same name elsewhere */
     Launch withOnPath(Path directory, boolean first) {
         Map<String, String> variables = new TreeMap<>(environment);
@@ -159,6 +169,15 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
      * running.
      */
     String script(String executable, boolean hasSecrets) {
+        return script(executable, hasSecrets, " </dev/null");
+    }
+
+    /** As {@link #script}, but the program gets the shell's input. */
+    String sessionScript(boolean hasSecrets) {
+        return script(program, hasSecrets, "");
+    }
+
+    private String script(String executable, boolean hasSecrets, String redirection) {
         StringBuilder script = new StringBuilder("{\n");
         StringJoiner byEnv = new StringJoiner(" ", "-i ", "");
         StringJoiner byShell = new StringJoiner(" ");
@@ -177,9 +196,9 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
         script.append("set -- " + quote(executable));
         arguments.forEach(argument -> script.append(" " + quote(argument)));
         return script + "\nif [ \"$(V=1 env -S '-i a.b=${V}' 2>/dev/null)\" = a.b=1 ]; then\n"
-                + "exec env -S " + quote(byEnv.toString()) + " \"$@\" </dev/null\nfi\n"
+                + "exec env -S " + quote(byEnv.toString()) + " \"$@\"" + redirection + "\nfi\n"
                 + (hasSecrets ? "echo 'secret settings need a program env that knows -S; install GNU coreutils'; exit 126"
-                        : "exec env -i " + byShell + " \"$@\" </dev/null") + "\n}\n";
+                        : "exec env -i " + byShell + " \"$@\"" + redirection) + "\n}\n";
     }
 
     static String quote(String text) {

@@ -26,6 +26,9 @@ import java.util.function.Predicate;
 /** Starts a role's command among the files of its package, in a {@link ProcessGroup}. */
 final class PackageProgram implements Program {
 
+    /** No name of a program is in it, so no {@code killall} of a session hits it. */
+    private static final String IDLE = "while :; do kill -STOP $$; done\n";
+
     private final Context run;
     private final CodeSpec code;
     private final RunVolumes volumes;
@@ -66,11 +69,11 @@ final class PackageProgram implements Program {
                     ? sandbox.get().environment(run.environment(), System.getenv())
                     : run.environment().ofProgram(System.getenv()),
                     container.map(ServletContainer::arguments).orElse(List.of()));
-            String script = prepare(launch, files, sandbox);
+            Launch prepared = prepare(launch, files, sandbox);
             if (code.kind() == RoleKind.WEB && port.isTaken()) {
                 return ProgramPort.takenByStranger(code.place());
             }
-            return run.stopping().getAsBoolean() ? "" : execute(script, files, sandbox, supervisor);
+            return run.stopping().getAsBoolean() ? "" : execute(prepared, files, sandbox, supervisor);
         } finally {
             volumes.detach(unpacked, sandbox, log);
         }
@@ -91,8 +94,8 @@ final class PackageProgram implements Program {
                 ? run.files().provide(code, directory, machine, run.stopping()) : RunFiles.none(directory);
     }
 
-    /** Returns the script that starts the program in its working directory. */
-    private String prepare(Launch launch, RunFiles files, Optional<Sandbox> sandbox) throws IOException {
+    /** Returns what starts the program in its working directory. */
+    private Launch prepare(Launch launch, RunFiles files, Optional<Sandbox> sandbox) throws IOException {
         if (ProgramCommand.isJava(code.options().command())) {
             Files.createDirectories(files.directory().resolve(Launch.JAVA_TEMPORARY_DIRECTORY));
         }
@@ -104,16 +107,46 @@ final class PackageProgram implements Program {
         // A deploy cannot read secrets, and so has not warned of these.
         JavaOptions.warnings(code.key().role(), code.options(), code.memoryMib(), code.grant().secrets())
                 .forEach(warning -> log.write("WARNING", warning));
-        Predicate<Path> visible = file -> sandbox.isEmpty() || files.has(file) || sandbox.get().shows(file);
-        if (files.folder() && RolePackage.rulesOf(code.jars().jar()) == ProcfileRules.HEROKU) {
+        Predicate<Path> visible = visible(files, sandbox);
+        if (hasProfile(files)) {
             launch = launch.afterProfile(Executables.forShell(launch.program(), files), visible);
         }
-        String executable = Executables.locate(launch.program(), files, launch.environment().get("PATH"), visible);
-        return launch.script(executable, !code.grant().secretValues().isEmpty());
+        return launch.withProgram(Executables.locate(launch.program(), files, launch.environment().get("PATH"), visible));
     }
 
-    private String execute(String script, RunFiles files, Optional<Sandbox> sandbox, Supervisor supervisor)
+    private static Predicate<Path> visible(RunFiles files, Optional<Sandbox> sandbox) {
+        return file -> sandbox.isEmpty() || files.has(file) || sandbox.get().shows(file);
+    }
+
+    private boolean hasProfile(RunFiles files) throws IOException {
+        return files.folder() && RolePackage.rulesOf(code.jars().jar()) == ProcfileRules.HEROKU;
+    }
+
+    private boolean hasSecrets() {
+        return !code.grant().secretValues().isEmpty();
+    }
+
+    /** The node does not look for a session's program, because the run may have changed its files. */
+    private RunSessions.Site siteOf(Launch own, RunFiles files, Optional<Sandbox> sandbox, ProcessHandle leader) {
+        return (command, session) -> {
+            Launch launch = own;
+            if (!command.isEmpty()) {
+                launch = new Launch(command.getFirst(), command.subList(1, command.size()), own.environment());
+                launch = hasProfile(files) ? launch.afterProfile(launch.program(), visible(files, sandbox)) : launch;
+            }
+            String script = "cd " + Launch.quote(files.directory().toString()) + " &&\n"
+                    + launch.withVariables(session.variables()).sessionScript(hasSecrets());
+            if (sandbox.isPresent()) {
+                return PackageEntry.intoSandbox(sandbox.get(), session.calls(), script);
+            }
+            return files.overlay().isPresent()
+                    ? PackageEntry.intoOverlay(leader, session.calls(), script) : PackageEntry.plain(leader, script);
+        };
+    }
+
+    private String execute(Launch launch, RunFiles files, Optional<Sandbox> sandbox, Supervisor supervisor)
             throws IOException, InterruptedException {
+        String script = run.interactive() ? IDLE : launch.script(launch.program(), hasSecrets());
         WriteWatch.Run watched = run.files().writes().watch(code, sandbox.map(Sandbox::home));
         try (watched; ResourceConsumer consumer = run.resources().admit(code.key(), code.options().sizing().resources());
                 ProcessGroup group = new ProcessGroup(machine, files.directory(), sandbox, files.overlay())) {
@@ -126,7 +159,7 @@ final class PackageProgram implements Program {
                 files.overlay().ifPresent(any -> run.files().doubtOverlays());
                 throw e;
             }
-            return supervisor.supervise(group, consumer);
+            return supervisor.supervise(group, consumer, siteOf(launch, files, sandbox, group.leader().toHandle()));
         }
     }
 

@@ -16,10 +16,14 @@ import java.util.function.BooleanSupplier;
 /** What differs between the program of a package and an image. It is for the thread of a {@link ProgramRun}, and blocks. */
 sealed interface Program permits PackageProgram, ImageProgram {
 
-    /** What one run has. */
+    /**
+     * What one run has.
+     *
+     * @param interactive whether its processes only wait, and keep its place for the session that runs its command
+     */
     record Context(
             CodeSpec code, StorageAccess storage, RoleEnvironment environment, ProgramFiles files, NodeResources resources,
-            RunVolumes volumes, InstanceLog log, BooleanSupplier stopping) {}
+            RunVolumes volumes, InstanceLog log, BooleanSupplier stopping, boolean interactive) {}
 
     /** The processes of a program that has started. */
     interface Processes {
@@ -47,7 +51,8 @@ sealed interface Program permits PackageProgram, ImageProgram {
     interface Supervisor {
 
         /** Returns why the program has ended, unless it was asked to. */
-        String supervise(Processes processes, ResourceConsumer consumer) throws IOException, InterruptedException;
+        String supervise(Processes processes, ResourceConsumer consumer, RunSessions.Site site)
+                throws IOException, InterruptedException;
     }
 
     /** Prepares and starts the processes, hands them to the supervisor, and cleans up. It returns why the run has ended. */

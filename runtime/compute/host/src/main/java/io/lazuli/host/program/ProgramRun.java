@@ -15,9 +15,14 @@ import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.program.ProgramPort.Owner;
 import io.lazuli.host.room.NodeResources;
 import io.lazuli.host.room.ResourceConsumer;
+import io.lazuli.host.session.OpenSession;
+import io.lazuli.host.session.Session;
+import io.lazuli.host.session.SessionMode;
+import io.lazuli.host.session.SessionRegistry;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -38,11 +43,14 @@ public final class ProgramRun {
     private static final int POLLS_PER_HINT = 20;
     /** For killed processes to go, and again for the rest of their output. */
     private static final long MAX_CLEAN_UP_MILLIS = 2_000;
+    private static final long MAX_ATTACH_MILLIS = 60_000;
 
     private final CodeSpec code;
     private final RunVolumes volumes;
     private final InstanceLog log;
     private final Consumer<CodeEvent> events;
+    private final SessionMode mode;
+    private final Machine machine;
     private final Program program;
     private final Semaphore news = new Semaphore(0);
     private volatile boolean stopping;
@@ -50,29 +58,32 @@ public final class ProgramRun {
     private int exitCode = Exits.NO_CODE;
 
     private ProgramRun(
-            CodeSpec code, InstanceLog log, RunVolumes volumes, Consumer<CodeEvent> events,
+            CodeSpec code, InstanceLog log, RunVolumes volumes, Consumer<CodeEvent> events, SessionMode mode, Machine machine,
             Function<BooleanSupplier, Program> program) {
         this.code = code;
         this.volumes = volumes;
         this.log = log;
         this.events = events;
+        this.mode = mode;
+        this.machine = machine;
         this.program = program.apply(() -> stopping);
     }
 
     /** Returns at once, as all methods do. */
     public static ProgramRun start(
             CodeSpec code, InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files,
-            NodeResources nodeResources, RunVolumes volumes, Consumer<CodeEvent> events) {
-        return start(code, logs, storage, environment, files, nodeResources, volumes, events, Machine.THIS);
+            NodeResources nodeResources, RunVolumes volumes, SessionMode mode, Consumer<CodeEvent> events) {
+        return start(code, logs, storage, environment, files, nodeResources, volumes, mode, events, Machine.THIS);
     }
 
     static ProgramRun start(
             CodeSpec code, InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files,
-            NodeResources nodeResources, RunVolumes volumes, Consumer<CodeEvent> events, Machine machine) {
+            NodeResources nodeResources, RunVolumes volumes, SessionMode mode, Consumer<CodeEvent> events, Machine machine) {
         InstanceLog log = logs.of(code.key()).masking(code.mask());
-        ProgramRun run = new ProgramRun(code, log, volumes, events, stopping -> {
+        ProgramRun run = new ProgramRun(code, log, volumes, events, mode, machine, stopping -> {
             Program.Context context = new Program.Context(
-                    code, code.grant().storage().orElse(storage), environment, files, nodeResources, volumes, log, stopping);
+                    code, code.grant().storage().orElse(storage), environment, files, nodeResources, volumes, log, stopping,
+                    mode instanceof SessionMode.Interactive);
             return code.options().hasImage() ? new ImageProgram(context) : new PackageProgram(context, machine);
         });
         // Not virtual: a thread that waits for a pipe keeps its carrier.
@@ -120,7 +131,69 @@ public final class ProgramRun {
         }
     }
 
-    private String supervise(Program.Processes group, ResourceConsumer consumer) throws IOException, InterruptedException {
+    private String supervise(Program.Processes group, ResourceConsumer consumer, RunSessions.Site site)
+            throws IOException, InterruptedException {
+        RunSessions sessions = new RunSessions(machine, site, group.leader(), consumer, volumes);
+        try {
+            return switch (mode) {
+                case SessionMode.None none -> watch(group, consumer, sessions);
+                case SessionMode.Interactive interactive -> serveCaller(group, sessions, interactive);
+                case SessionMode.Beside(SessionRegistry registry) -> {
+                    registry.add(sessions, volumes.spec());
+                    try {
+                        yield watch(group, consumer, sessions);
+                    } finally {
+                        registry.remove(sessions);
+                    }
+                }
+            };
+        } finally {
+            sessions.end();
+        }
+    }
+
+    private String serveCaller(Program.Processes group, RunSessions sessions, SessionMode.Interactive interactive)
+            throws IOException, InterruptedException {
+        events.accept(new CodeEvent.Ready(code.run()));
+        Optional<OpenSession> caller = awaitCaller(group, interactive.registry());
+        if (caller.isEmpty()) {
+            return "no caller has attached within " + MAX_ATTACH_MILLIS / 1_000 + " s";
+        }
+        OpenSession session = caller.get();
+        var unused = session.ended().whenComplete((exit, failure) -> news.release());
+        sessions.exec(List.of(), session);
+        while (!stopping && !session.ended().isDone() && volumes.problem().isEmpty()) {
+            pause(group, WATCHER_CHECK_MILLIS);
+        }
+        if (!session.ended().isDone()) {
+            return volumes.problem().orElse("");
+        }
+        if (session.abandoned().get()) {
+            interactive.onHangUp().run();
+            return "";
+        }
+        if (session.ended().isCompletedExceptionally()) {
+            return session.ended().exceptionNow().getMessage();
+        }
+        Session.Exit exit = session.ended().resultNow();
+        exitCode = exit.exitCode();
+        return exit.reason().isEmpty() ? "the program " + Exits.describe(exitCode) : exit.reason();
+    }
+
+    private Optional<OpenSession> awaitCaller(Program.Processes group, SessionRegistry registry)
+            throws IOException, InterruptedException {
+        for (long waited = 0; !stopping && waited < MAX_ATTACH_MILLIS; waited += POLL_MILLIS) {
+            Optional<OpenSession> caller = registry.callerOf(volumes.spec().copy());
+            if (caller.isPresent()) {
+                return caller;
+            }
+            pause(group, POLL_MILLIS);
+        }
+        return Optional.empty();
+    }
+
+    private String watch(Program.Processes group, ResourceConsumer consumer, RunSessions sessions)
+            throws IOException, InterruptedException {
         Process leader = group.leader();
         var unused = leader.onExit().thenRun(news::release);
         ProgramOutput output = new ProgramOutput();
@@ -132,6 +205,7 @@ public final class ProgramRun {
             serve(group);
         }
         boolean asked = stopping;
+        sessions.hangUp();
         group.kill();
         for (long waited = 0; waited < MAX_CLEAN_UP_MILLIS && group.isAlive(); waited += POLL_MILLIS) {
             pause(group, POLL_MILLIS);

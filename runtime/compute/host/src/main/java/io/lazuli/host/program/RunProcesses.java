@@ -50,17 +50,29 @@ final class RunProcesses {
         }
     }
 
-    private final Predicate<ProcessMark> marks;
+    private record MarkTest(Predicate<Path> isMarked) {}
+
+    private final MarkTest markTest;
     private Map<Long, Task> members = new HashMap<>();
     /** With the inode of their directory in {@code /proc}. A process that reuses the pid has another. */
     private Map<Long, Object> strangers = Map.of();
 
     RunProcesses(Predicate<ProcessMark> marks) {
-        this.marks = marks;
+        this(new MarkTest(process -> ProcessMark.read(process).filter(marks).isPresent()));
     }
 
-    /** Adds a process without the mark, before the first look. */
+    private RunProcesses(MarkTest markTest) {
+        this.markTest = markTest;
+    }
+
+    /** For another kind of mark. The test gets the directory of a process. */
+    static RunProcesses matching(Predicate<Path> isMarked) {
+        return new RunProcesses(new MarkTest(isMarked));
+    }
+
+    /** Adds a process without the mark. Earlier looks have taken it and its children for strangers. */
     synchronized void add(long pid) {
+        strangers = Map.of();
         Task.read(PROC.resolve(Long.toString(pid))).ifPresent(task -> members.put(pid, task));
     }
 
@@ -75,7 +87,11 @@ final class RunProcesses {
 
     /** Sends SIGKILL to all, and returns whether any was alive. */
     boolean kill() throws IOException {
-        List<Task> alive = look();
+        return killExcept(0);
+    }
+
+    boolean killExcept(long sparedPid) throws IOException {
+        List<Task> alive = look().stream().filter(task -> task.pid() != sparedPid).toList();
         // A handle is bound to its process, but the pid may have gone to another since the look.
         alive.forEach(task -> ProcessHandle.of(task.pid())
                 .filter(handle -> Task.read(PROC.resolve(Long.toString(task.pid())))
@@ -117,7 +133,7 @@ final class RunProcesses {
                 continue;
             }
             Task before = members.get(pid);
-            boolean marked = ProcessMark.read(process).filter(marks).isPresent();
+            boolean marked = markTest.isMarked().test(process);
             Optional<Task> task = Task.read(process);
             settled &= task.filter(Task::isAlive).isPresent() || (before != null && !before.isAlive());
             if (task.isPresent() && (marked || (before != null && before.startTicks() == task.get().startTicks()))) {

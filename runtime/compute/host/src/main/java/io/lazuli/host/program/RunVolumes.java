@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -152,6 +153,11 @@ public final class RunVolumes {
         String firstLine = writer.isEmpty() ? "" : writer.get().enter(rootPid, consumer.freezeFile(), () -> cancelled);
         started = true;
         return firstLine;
+    }
+
+    /** See {@link RunWriter#join}. Any thread. */
+    String join(long rootPid, BooleanSupplier sessionCancelled) throws IOException {
+        return writer.isEmpty() ? "" : writer.get().join(rootPid, sessionCancelled);
     }
 
     void keepWatched() throws IOException {

@@ -64,6 +64,14 @@ final class RunWriter implements VolumeWriter {
      * @return the first line of the script
      */
     synchronized String enter(long rootPid, Optional<Path> freezeFile, BooleanSupplier cancelled) throws IOException {
+        String firstLine = join(rootPid, cancelled);
+        freezer = freezeFile;
+        watcher = new PauseWatcher(mark, freezer, maxPause);
+        return firstLine;
+    }
+
+    /** As {@link #enter}, for the shell of a session. */
+    synchronized String join(long rootPid, BooleanSupplier cancelled) throws IOException {
         while (pauses > 0) {
             if (cancelled.getAsBoolean() || Thread.currentThread().isInterrupted()) {
                 throw new InterruptedIOException("the start was cancelled");
@@ -76,8 +84,6 @@ final class RunWriter implements VolumeWriter {
         }
         processes.add(rootPid);
         processes.look();
-        freezer = freezeFile;
-        watcher = new PauseWatcher(mark, freezer, maxPause);
         return mark.command();
     }
 

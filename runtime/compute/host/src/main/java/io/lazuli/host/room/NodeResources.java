@@ -104,8 +104,9 @@ public final class NodeResources {
         List<ResourceConsumer> present = List.copyOf(consumers);
         if (hasProc && !present.isEmpty()) {
             Map<Long, List<ProcessStat>> living =
-                    trees.look(present.stream().map(ResourceConsumer::rootPid).collect(Collectors.toSet()));
-            present.forEach(consumer -> consumer.sample(living.getOrDefault(consumer.rootPid(), List.of()), nowNanos, interval));
+                    trees.look(present.stream().flatMap(ResourceConsumer::rootPids).collect(Collectors.toSet()));
+            present.forEach(consumer -> consumer.sample(consumer.rootPids()
+                    .flatMap(root -> living.getOrDefault(root, List.of()).stream()).toList(), nowNanos, interval));
         }
         return present.stream().anyMatch(ResourceConsumer::isWatched) ? interval.dividedBy(WATCHES_PER_SAMPLE) : interval;
     }

@@ -8,6 +8,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -38,6 +40,8 @@ public final class ResourceConsumer implements AutoCloseable {
     private final Map<Controller, Cgroup> groups = new EnumMap<>(Controller.class);
     private volatile Resources limits;
     private volatile long rootPid;
+    /** The roots of its sessions. */
+    private final Set<ProcessHandle> joined = ConcurrentHashMap.newKeySet();
     private volatile long codePid;
     private volatile Optional<Use> use = Optional.empty();
     private volatile Map<Controller, String> problems = Map.of();
@@ -84,6 +88,20 @@ public final class ResourceConsumer implements AutoCloseable {
             problems = refused;
         }
         nodeResources.add(this);
+    }
+
+    /** Adds a further process with its descendants. They wait, as for {@link #enter}. */
+    public synchronized void join(ProcessHandle root) throws IOException {
+        if (closed) {
+            throw new IOException("the program has ended");
+        }
+        for (Cgroup group : groups.values()) {
+            for (ProcessHandle process : Stream.concat(Stream.of(root), root.descendants()).toList()) {
+                group.add(process.pid());
+            }
+        }
+        joined.removeIf(earlier -> !earlier.isAlive());
+        joined.add(root);
     }
 
     /** For code whose process has started only after {@link #enter}. */
@@ -195,8 +213,8 @@ public final class ResourceConsumer implements AutoCloseable {
         return problems;
     }
 
-    long rootPid() {
-        return rootPid;
+    Stream<Long> rootPids() {
+        return Stream.concat(Stream.of(rootPid), joined.stream().filter(ProcessHandle::isAlive).map(ProcessHandle::pid));
     }
 
     long codePid() {

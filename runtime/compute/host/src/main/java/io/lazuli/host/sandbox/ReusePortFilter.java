@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The seccomp filter that keeps a sandbox off the ports which the nodes of a machine share. The kernel lets any process of the
@@ -91,6 +92,11 @@ final class ReusePortFilter {
             Files.createDirectories(file.getParent());
             DurableFiles.moveInto(Files.write(file.resolveSibling(file.getFileName() + ".new"), program), file);
         }
+    }
+
+    /** The words with which the root of a user namespace runs a command under the filter. No other standard tool loads one. */
+    List<String> prefix(Path bubblewrap) {
+        return Stream.concat(command(bubblewrap).stream(), Stream.of("--dev-bind", "/", "/", "--cap-add", "ALL", "--")).toList();
     }
 
     /** Java passes no further descriptor to a process. So a shell opens the file, and then becomes bubblewrap. */

@@ -44,6 +44,7 @@ public final class Sandbox implements AutoCloseable {
     private static final int MAX_POLLS = 4_000;
 
     private final List<String> bubblewrap;
+    private final List<String> filterPrefix;
     private final FileView view;
     private final Path runs;
     private final WorkDirectories directories;
@@ -53,8 +54,9 @@ public final class Sandbox implements AutoCloseable {
     private volatile Optional<ProcessHandle> init = Optional.empty();
     private volatile Optional<NetworkNamespace> network = Optional.empty();
 
-    Sandbox(List<String> bubblewrap, FileView view, Path runs, InstanceKey key) throws IOException {
+    Sandbox(List<String> bubblewrap, List<String> filterPrefix, FileView view, Path runs, InstanceKey key) throws IOException {
         this.bubblewrap = bubblewrap;
+        this.filterPrefix = filterPrefix;
         this.view = view;
         this.runs = runs;
         this.directories = new WorkDirectories(runs);
@@ -172,6 +174,21 @@ public final class Sandbox implements AutoCloseable {
         network.ifPresent(namespace -> namespace.lost().thenRun(this::kill));
         return init.flatMap(parent -> parent.children().findFirst())
                 .orElseThrow(() -> new IOException("the sandbox has ended at once"));
+    }
+
+    /** Its pid 1, after {@link #enter}. Any thread. */
+    public ProcessHandle init() {
+        return init.orElseThrow();
+    }
+
+    /** The words that run the command after them in its network. Any thread. */
+    public List<String> networkPrefix() {
+        return network.map(namespace -> namespace.prefix(List.of())).orElse(List.of());
+    }
+
+    /** The words that run the command after them under its seccomp filter. They keep all capabilities. Any thread. */
+    public List<String> filterPrefix() {
+        return filterPrefix;
     }
 
     /** Kills all inside, without waiting. */

@@ -47,6 +47,7 @@ public final class Sandboxes {
     private final Optional<ReusePortFilter> filter;
     /** How bubblewrap is called here; empty until a trial has succeeded. */
     private volatile List<String> bubblewrap = List.of();
+    private volatile List<String> filterPrefix = List.of();
     private volatile String problem = "";
     /** Guarded by this object. */
     private CompletableFuture<String> trial = CompletableFuture.completedFuture("");
@@ -92,7 +93,7 @@ public final class Sandboxes {
             throw new IllegalStateException("no trial has succeeded");
         }
         storeFilter();
-        return new Sandbox(bubblewrap, view(), data.resolve("host/instances"), key);
+        return new Sandbox(bubblewrap, filterPrefix, view(), data.resolve("host/instances"), key);
     }
 
     /** Which files of the machine a sandbox would have. Blocks, and so does the result. */
@@ -126,6 +127,7 @@ public final class Sandboxes {
         List<String> plain = Stream.of(List.of(setsid.get().toString()),
                         filter.map(present -> present.command(program.get())).orElse(List.of(program.get().toString())), OPTIONS)
                 .flatMap(List::stream).toList();
+        filterPrefix = filter.map(present -> present.prefix(program.get())).orElse(List.of());
         try {
             storeFilter();
             String complaint = "";

@@ -7,7 +7,12 @@ package io.lazuli.host.session;
  */
 public record Terminal(String type, int columns, int rows) {
 
+    /** Of columns and of rows. */
+    public static final int MAX_SIZE = 0xFFFF;
+
     public Terminal {
+        columns = Math.clamp(columns, 0, MAX_SIZE);
+        rows = Math.clamp(rows, 0, MAX_SIZE);
         type = type.matches("[\\w.+-]{1,64}") ? type : "xterm";
     }
 }

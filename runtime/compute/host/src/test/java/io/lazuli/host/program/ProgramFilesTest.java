@@ -19,6 +19,7 @@ import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.packages.PackageTrees;
 import io.lazuli.host.packages.RoleJarBuilder;
 import io.lazuli.host.packages.RoleJars;
+import io.lazuli.host.session.SessionMode;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.packing.Packer;
 import io.lazuli.testsupport.Needs;
@@ -144,7 +145,7 @@ class ProgramFilesTest {
                 new CodePlace(Programs.HOST, 0, work, URI.create("/roles/"), LinkAddress.NONE), List.of(), grant);
         CompletableFuture<String> end = new CompletableFuture<>();
         ProgramRun.start(code, logs(), Programs.STORAGE, new RoleEnvironment(List.of(), List.of()), files,
-                Programs.room(directory), Programs.noVolumes(code, directory), event -> {
+                Programs.room(directory), Programs.noVolumes(code, directory), new SessionMode.None(), event -> {
             if (event instanceof CodeEvent.Ended ended) {
                 end.complete(ended.error());
             }

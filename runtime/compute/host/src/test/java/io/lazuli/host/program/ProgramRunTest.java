@@ -15,6 +15,7 @@ import io.lazuli.host.link.LinkAddress;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.packages.PackageTrees;
 import io.lazuli.host.packages.RoleJars;
+import io.lazuli.host.session.SessionMode;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
@@ -226,7 +227,7 @@ class ProgramRunTest {
                         LinkAddress.NONE));
         run = ProgramRun.start(code, logs(), Programs.STORAGE, new RoleEnvironment(List.of(), List.of()),
                 new ProgramFiles(new PackageTrees(), true),
-                Programs.room(directory), Programs.noVolumes(code, directory), events.getRef()::tell, machine);
+                Programs.room(directory), Programs.noVolumes(code, directory), new SessionMode.None(), events.getRef()::tell, machine);
     }
 
     private ProcessHandle awaitProcess() {

@@ -1,5 +1,7 @@
 package io.lazuli.shell.posix;
 
+import static io.lazuli.host.session.Terminal.MAX_SIZE;
+
 import com.sun.jna.Native;
 import io.lazuli.host.session.SystemCalls;
 import java.io.IOException;
@@ -20,7 +22,6 @@ final class PosixPty implements SystemCalls.Pty {
     private static final String FAILURE = "the node cannot make a terminal";
     private static final int POLL_MILLIS = 200;
     private static final int CHUNK_BYTES = 4_096;
-    private static final int MAX_SIZE = 0xFFFF;
     private static final int CTRL_D = 4;
     /** More than any {@code struct termios} has. The first has the flags of the input. */
     private static final int TERMIOS_INTS = 32;
