@@ -65,7 +65,7 @@ public final class Digests {
         return PREFIX + HexFormat.of().formatHex(hash.digest());
     }
 
-    private static MessageDigest sha256() {
+    public static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

@@ -27,8 +27,12 @@ import java.util.Set;
 /** Pulls the images that the Dockerfiles of one build name, and loads them into buildah. For the build's thread; blocks. */
 final class BaseImages {
 
-    /** The image is named after its directory, and an image with a name outlasts those that were built on it. */
-    private static final String LOAD = "buildah pull --quiet \"dir:$1\" >/dev/null";
+    /** The image gets its directory's name, and so outlasts those that are built on it. Mounting it finds a damaged cache. */
+    private static final String LOAD = """
+            trial=$(buildah from --quiet "dir:$1")
+            buildah mount "$trial" >/dev/null
+            buildah rm "$trial" >/dev/null
+            """;
 
     private final DockerBuild cloud;
     private final Workspace workspace;
@@ -64,7 +68,8 @@ final class BaseImages {
         return images;
     }
 
-    private BuildahInputs.LocalImage pull(String reference, String secret) throws IOException, ImageException, InterruptedException {
+    private BuildahInputs.LocalImage pull(String reference, String secret)
+            throws IOException, ImageException, InterruptedException {
         workspace.say("Pulling " + reference);
         String digest = manifestOf(reference, cloud.pulls().pull(cloud.sender(), reference, secret, this::report));
         ImageManifest manifest = ImageManifest.parse(read(digest));
@@ -83,7 +88,8 @@ final class BaseImages {
 
     private void report(PullApi.Progress progress) {
         if (progress.missingBytes() > 0) {
-            workspace.say("  " + (progress.fetchedBytes() >> 20) + " of " + Math.ceilDiv(progress.missingBytes(), 1 << 20) + " MiB");
+            workspace.say("  " + (progress.fetchedBytes() >> 20) + " of "
+                    + Math.ceilDiv(progress.missingBytes(), 1 << 20) + " MiB");
         }
     }
 

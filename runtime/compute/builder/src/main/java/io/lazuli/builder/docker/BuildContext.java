@@ -1,6 +1,7 @@
 package io.lazuli.builder.docker;
 
 import io.lazuli.packing.dockerfile.BuildahInputs;
+import io.lazuli.packing.image.Digests;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +10,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -43,7 +43,7 @@ final class BuildContext implements BuildahInputs.Context {
     }
 
     private static String digestOfTree(Path start) throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         try (Stream<Path> tree = Files.walk(start);
                 OutputStream sink = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
             for (Path path : tree.sorted().toList()) {
@@ -57,13 +57,5 @@ final class BuildContext implements BuildahInputs.Context {
             }
         }
         return HexFormat.of().formatHex(digest.digest());
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -34,6 +34,6 @@ public record Buildah(Path program, int minorVersion) {
             throw new IOException(program + " has another version than Dockerfiles need; install buildah 1." + MIN_MINOR_VERSION
                     + " or a later 1.x");
         }
-        return new Buildah(Path.of(program), minor);
+        return new Buildah(Path.of(program).toRealPath(), minor);
     }
 }

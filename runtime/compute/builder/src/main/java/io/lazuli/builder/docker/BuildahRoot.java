@@ -20,9 +20,10 @@ import java.util.stream.Collectors;
 /** The files of the container in which buildah runs: copies of it, of a shell and of their libraries, and no more of the node. */
 record BuildahRoot(Path directory) implements UnpackedImage {
 
+    static final String PROGRAM = "/buildah";
     static final String STORAGE = "/storage";
     /** It has the directories of cache mounts, and so lasts like the storage. */
-    static final String TEMPORARY = "/var/tmp";
+    static final String TEMPORARY = "/temporary";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Pattern LIBRARY = Pattern.compile("(?m)(?:^\\s+|=> )(/\\S+)");
@@ -54,20 +55,20 @@ record BuildahRoot(Path directory) implements UnpackedImage {
                 List.of("/bin/sh", "-c", "ldd \"$0\" /bin/sh || [ $? = 1 ]", buildah.program().toString()), TIMEOUT);
         Set<String> copied = LIBRARY.matcher(linked).results().map(found -> found.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));
-        copied.add("/bin/sh");
+        // A program may look for its libraries from its own path.
+        copied.addAll(List.of(buildah.program().toString(), "/bin/sh", "/etc/ld.so.cache"));
         copied.addAll(PUBLIC_ROOTS);
-        copied.add("/etc/ld.so.cache");
         for (String path : copied) {
             if (Files.isReadable(Path.of(path))) {
                 Files.copy(Path.of(path), root.place(path), StandardCopyOption.REPLACE_EXISTING);
             }
         }
-        Files.copy(buildah.program(), root.place("/bin/buildah"));
+        Files.createSymbolicLink(root.place(PROGRAM), buildah.program());
         for (Map.Entry<String, String> file : FILES.entrySet()) {
             Files.setPosixFilePermissions(Files.writeString(root.place(file.getKey()), file.getValue()),
                     PosixFilePermissions.fromString("rwxr-xr-x"));
         }
-        for (String empty : List.of("root", "run", "tmp")) {
+        for (String empty : List.of("root", "run", "tmp", "var/tmp")) {
             Files.createDirectories(directory.resolve(empty));
         }
         OwnedFiles.chownTree(directory, 0, 0);

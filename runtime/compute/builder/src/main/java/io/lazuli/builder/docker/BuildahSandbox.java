@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** Runs buildah, each time in a new container with the build's network and limits. For the build's thread; blocks. */
 final class BuildahSandbox {
 
-    private static final String PRELUDE = "buildah() { /bin/buildah --root " + BuildahRoot.STORAGE
+    private static final String PRELUDE = "buildah() { " + BuildahRoot.PROGRAM + " --root " + BuildahRoot.STORAGE
             + " --runroot /run/storage --storage-driver overlay \"$@\"; }\n";
     /** The last makes it stay in the user namespace that it has. */
     private static final Map<String, String> VARIABLES = Map.of("PATH", "/bin", "HOME", "/root", "TMPDIR", BuildahRoot.TEMPORARY,
@@ -74,7 +74,7 @@ final class BuildahSandbox {
     void require(String action, Call call) throws IOException, InterruptedException {
         if (run(call, workspace::say) != 0) {
             cache.discard();
-            throw new BuildFailure("buildah cannot " + action + "; the log has its reason, and the next build has an empty cache");
+            throw new BuildFailure("buildah cannot " + action + ", as the log tells; the next build has an empty cache");
         }
     }
 }

@@ -1,0 +1,249 @@
+package io.lazuli.builder.docker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.api.build.BuildApi;
+import io.lazuli.builder.work.BuildFailure;
+import io.lazuli.builder.work.MirrorAccess;
+import io.lazuli.host.ids.IdSpace;
+import io.lazuli.host.ids.OwnedFiles;
+import io.lazuli.kernel.ids.SystemTool;
+import io.lazuli.packing.image.Digests;
+import io.lazuli.packing.image.ImageConfig;
+import io.lazuli.packing.image.ImageLock;
+import io.lazuli.packing.image.PlatformImage;
+import io.lazuli.packing.recipe.PackageMirror;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.JvmOfUser;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
+import io.lazuli.testsupport.TestImage;
+import io.lazuli.testsupport.TestTar;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag(Area.BUILDS)
+@Needs({Prerequisite.IMAGE_TOOLS, Prerequisite.BUSYBOX, Prerequisite.RUNC, Prerequisite.UIDMAP, Prerequisite.BUBBLEWRAP})
+class DockerBuildTest {
+
+    private static final String FROM = "FROM images.invalid/busybox\n";
+
+    @TempDir
+    Path directory;
+    private DockerNode node;
+
+    @BeforeEach
+    void open() throws IOException {
+        if (!IdSpace.get().hasSubordinateIds()) {
+            Prerequisite.UIDMAP.abort();
+        }
+        node = new DockerNode(directory, "");
+    }
+
+    @AfterEach
+    void removeFiles() throws IOException {
+        OwnedFiles.remove(directory.resolve("data"));
+    }
+
+    private void assertFiles(ImageLock.Entry image, Map<String, String> expected) throws IOException {
+        Map<String, String> found = node.filesOf(image);
+        found.keySet().retainAll(expected.keySet());
+        assertEquals(new TreeMap<>(expected), found, node.log());
+    }
+
+    private static void assertHas(Object text, String part) {
+        assertTrue(text.toString().contains(part), text.toString());
+    }
+
+    @Test
+    void aDockerfileMeansWhatItMeansToDocker() throws Exception {
+        TestImage tool = new TestImage().layer(new TestTar().file("tool", "copied"));
+        node.images.registry.put("tool", tool);
+        node.files.put("a.txt", "source");
+        node.settings.put("WHO", "it's $me");
+        ImageLock.Entry image = node.build(("\uFEFF" + """
+                # syntax=docker/dockerfile:1
+                ARG BASE=busybox KIND="a ${TARGETOS}"
+                FROM images.invalid/absent AS unused
+                FROM --platform=$BUILDPLATFORM images.invalid/${BASE}:1 AS Base
+                ARG WHO KIND
+                WORKDIR /app
+                FROM base
+                VOLUME /data
+                COPY --link --chown=app:app a.txt .
+                COPY --from=other.invalid/tool@DIGEST /tool .
+                COPY <<EOF note
+                "$WHO" \\$WHO
+                EOF
+                RUN <<EOF
+                mkdir /data
+                chown app /data
+                EOF
+                RUN <<EOF
+                #!/bin/sh
+                echo "$KIND" >script
+                EOF
+                USER app
+                RUN cat <<-EOF \\
+                  # a comment
+                  >/data/who
+                \t$WHO
+                EOF
+                EXPOSE 8080
+                HEALTHCHECK --interval=2s --start-interval=1s CMD true
+                CMD ["sh"]
+                """).replace("DIGEST", tool.digest()).replace("\n", "\r\n"));
+
+        assertFiles(image, Map.of("app/a.txt", "101:102 source", "app/tool", "0:0 copied", "app/note", "0:0 \"it's $me\" $WHO",
+                "app/script", "0:0 a linux", "data/who", "101:102 it's $me"));
+        ImageConfig config = node.images.resolve(image.digest()).config();
+        assertEquals(new ImageConfig(List.of(), List.of("sh"), config.environment(), "/app", "app", "", List.of(8080),
+                List.of("/data"), new ImageConfig.HealthCheck(List.of("/bin/sh", "-c", "true"), 2000, 0, 0, 0)), config);
+        assertEquals(List.of("login@*", "login@*"), node.images.offeredSecrets);
+        assertHas(node.log(), "FROM images.invalid/busybox:1");
+    }
+
+    @Test
+    void aSecondBuildRunsAndStoresOnlyWhatHasChanged() throws Exception {
+        TestImage base = node.images.registry.get("busybox").set("Healthcheck", "{\"Test\": [\"CMD\", \"true\"]}");
+        String dockerfile = FROM + """
+                WORKDIR /app
+                RUN --mount=type=cache,target=/cache,sharing=private --mount=source=lock,target=lock \\
+                    cat lock >>/cache/all && cat /cache/all >installed
+                COPY code .
+                """;
+        node.files.putAll(Map.of("lock", "a", "code", "1"));
+        ImageLock.Entry first = node.build(dockerfile);
+        PlatformImage stored = node.images.resolve(first.digest());
+        assertEquals(base.layers().stream().map(Digests::blobOf).toList(), stored.layers().subList(0, 2));
+        assertEquals(List.of("true"), stored.config().healthCheck().command());
+
+        assertEquals(first, node.build(dockerfile), node.log());
+        assertEquals(List.of(), node.images.sent);
+        assertEquals(List.of(), node.images.fetched);
+
+        node.files.put("code", "2");
+        assertFiles(node.build(dockerfile), Map.of("app/installed", "0:0 a", "app/code", "0:0 2"));
+        assertEquals(2, node.images.sent.size(), "a layer and the configuration");
+
+        node.files.put("lock", "b");
+        node.images.blobs.clear();
+        assertFiles(node.build(dockerfile), Map.of("app/installed", "0:0 ab"));
+        assertEquals(1, inCache("-name", "installed").lines().count(), "old layers are pruned");
+    }
+
+    private String inCache(String... expression) throws IOException {
+        return SystemTool.run(Stream.of(IdSpace.get().enter(), List.of("find", directory + "/data"), List.of(expression))
+                .flatMap(List::stream).toList(), Duration.ofMinutes(1));
+    }
+
+    @Test
+    void targetsShareTheirStagesWhoseImagesAreNotPulledAgain() throws Exception {
+        node.targets = List.of(new BuildApi.Dockerfile("web", "sub", "Dockerfile", "One", Map.of()),
+                new BuildApi.Dockerfile("worker", "sub", "Dockerfile", "", Map.of("OWNER", "7")));
+        String dockerfile = """
+                FROM scratch AS files
+                COPY a /
+                FROM images.invalid/busybox
+                RUN --mount=from=files,target=/in cat /in/a >/made
+                FROM scratch AS one
+                COPY --from=1 /made /
+                FROM scratch
+                ARG OWNER
+                COPY --from=1 --chown=$OWNER:$OWNER /made /
+                """;
+        for (String content : List.of("1", "2")) {
+            node.files.put("sub/a", content);
+            Map<String, ImageLock.Entry> images = node.buildAll(dockerfile);
+            assertEquals(Map.of("made", "0:0 " + content), node.filesOf(images.get("web")));
+            assertEquals(Map.of("made", "7:7 " + content), node.filesOf(images.get("worker")));
+        }
+        assertEquals(List.of(), node.images.pulled);
+    }
+
+    @Test
+    void stepsGetSecretsAndMirrorsWhichTheImageLacks() throws Exception {
+        node.secrets.put("NPM_TOKEN", "hidden-token");
+        URI mirror = URI.create("http://me:hidden-password@mirror.invalid/");
+        node.mirrors = MirrorAccess.of(Map.of(PackageMirror.PYPI, mirror, PackageMirror.NPM, mirror));
+        ImageLock.Entry image = node.build(FROM + """
+                RUN --mount=type=secret,id=npm-token,required wc -c </run/secrets/npm-token >/tmp/file
+                USER app
+                RUN --mount=type=secret,id=NPM_TOKEN,env=T echo $T $PIP_INDEX_URL; echo ${#T} ${#PIP_INDEX_URL} >/tmp/env; \\
+                    grep -c _auth= $NPM_CONFIG_GLOBALCONFIG >/tmp/npm
+                """);
+
+        assertFiles(image, Map.of("tmp/file", "0:0 12", "tmp/env", "101:102 12 41", "tmp/npm", "101:102 1"));
+        String all = node.filesOf(image) + node.log()
+                + new String(node.images.blobs.get(node.images.sent.getFirst().digest()), StandardCharsets.UTF_8);
+        assertHas(all, "diff_ids");
+        assertFalse(all.contains("hidden-"), all);
+        assertEquals("", inCache("-type", "f", "-exec", "grep", "-l", "hidden-token", "{}", ";"));
+    }
+
+    @Test
+    void aFailedBuildStoresNothingAndADamagedCacheHeals() throws Exception {
+        assertHas(node.run("FROM images.invalid/absent"), "cannot pull images.invalid/absent:latest");
+        assertHas(node.run(FROM + "RUN echo $((6 * 7)); exit 3"), "has failed");
+        assertHas(node.log(), "\n42\n");
+        assertEquals(List.of(), node.images.sent);
+
+        inCache("-path", "*/storage/overlay/*", "-delete");
+        assertHas(node.run(FROM), "the next build has an empty cache");
+        node.build(FROM);
+    }
+
+    @Test
+    void theLimitOfDiskCountsThePrivateFilesOfOtherUsers() throws Exception {
+        node = new DockerNode(directory, "builds.max-disk = 150 MiB");
+        assertHas(node.run(FROM + "USER app\nRUN mkdir -m 700 /tmp/own && fallocate -l 150M /tmp/own/file && sleep 600"),
+                "raise lazuli.builds.max-disk");
+        assertHas(node.log(), "RUN mkdir");
+    }
+
+    @Test
+    @Needs(Prerequisite.MOUNTS)
+    void aNodeThatIsNotRootBuildsWithAndWithoutSubordinateIds(@TempDir Path with, @TempDir Path without) throws Exception {
+        new JvmOfUser(65_534, List.of("200000:65536")).run(with, DockerBuildTest.class, "buildAsThisUser");
+        new JvmOfUser(65_534, List.of()).run(without, DockerBuildTest.class, "buildAsThisUser");
+    }
+
+    static void buildAsThisUser(Path home) throws Exception {
+        boolean hasIds = Files.size(Path.of("/etc/subuid")) > 0;
+        DockerNode own = new DockerNode(home, "");
+        own.images.registry.get("busybox").layer(new TestTar().owner(7, 8).file("old/gone", ""));
+        Map<String, String> files = own.filesOf(own.build(FROM + """
+                RUN rm -r /old && mkdir /app && chown app /app && { unshare -U true || echo refused >/nested; }
+                USER app
+                RUN id -u >/app/user
+                """));
+        assertEquals(hasIds ? "101:102 101" : "0:0 0", files.get("app/user"));
+        assertTrue(files.keySet().containsAll(List.of(".wh.old", "nested")), files.toString());
+        assertEquals(!hasIds, own.log().contains("Warning: all steps run as root"), own.log());
+    }
+
+    @Test
+    void noLinkLeadsOutOfWhatBuildahHasWritten() throws IOException {
+        Path layout = Files.createDirectory(directory.resolve("layout")).toRealPath();
+        Files.createSymbolicLink(layout.resolve("index.json"), Files.writeString(directory.resolve("other"), ""));
+        Files.createSymbolicLink(layout.resolve("blobs"), directory);
+        assertThrows(BuildFailure.class, () -> ImageExport.open(layout, "index.json"));
+        assertThrows(BuildFailure.class, () -> ImageExport.open(layout, "blobs/other"));
+    }
+}
