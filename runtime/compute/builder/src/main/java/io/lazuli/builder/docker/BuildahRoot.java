@@ -22,8 +22,10 @@ record BuildahRoot(Path directory) implements UnpackedImage {
 
     static final String PROGRAM = "/buildah";
     static final String STORAGE = "/storage";
-    /** It has the directories of cache mounts, and so lasts like the storage. */
+    /** It goes with the build, because some versions leave copies of secrets there. */
     static final String TEMPORARY = "/temporary";
+    /** Where earlier and later versions keep the directories of cache mounts. */
+    static final List<String> CACHE_MOUNTS = List.of(TEMPORARY + "/buildah-cache", TEMPORARY + "/buildah-cache-0");
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Pattern LIBRARY = Pattern.compile("(?m)(?:^\\s+|=> )(/\\S+)");

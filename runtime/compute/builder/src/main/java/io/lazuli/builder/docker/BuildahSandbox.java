@@ -59,7 +59,10 @@ final class BuildahSandbox {
         ContainerFiles files =
                 container.mount(root, workspace.key(), ImageOptions.NONE, List.of(), workspace.network().resolverConfiguration());
         files.mountDirectory(BuildahRoot.STORAGE, cache.storage());
-        files.mountDirectory(BuildahRoot.TEMPORARY, cache.temporary());
+        files.mountDirectory(BuildahRoot.TEMPORARY, workspace.newDirectory("temporary"));
+        for (String path : BuildahRoot.CACHE_MOUNTS) {
+            files.mountDirectory(path, cache.mounts());
+        }
         for (Map.Entry<String, Path> directory : call.directories().entrySet()) {
             files.mountDirectory(directory.getKey(), directory.getValue());
         }

@@ -41,8 +41,8 @@ final class LayerCache {
         return Files.createDirectories(directory.resolve("storage"));
     }
 
-    Path temporary() throws IOException {
-        return Files.createDirectories(directory.resolve("tmp"));
+    Path mounts() throws IOException {
+        return Files.createDirectories(directory.resolve("mounts"));
     }
 
     /** Removes it, so that a wrong index fails at most one build. */
@@ -63,6 +63,6 @@ final class LayerCache {
 
     void discard() throws IOException {
         OwnedFiles.remove(storage());
-        OwnedFiles.remove(temporary());
+        OwnedFiles.remove(mounts());
     }
 }
