@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Runs buildah, each time in a new container with the build's network and limits. For the build's thread; blocks. */
@@ -26,6 +27,8 @@ final class BuildahSandbox {
     /** The last makes it stay in the user namespace that it has. */
     private static final Map<String, String> VARIABLES = Map.of("PATH", "/bin", "HOME", "/root", "TMPDIR", BuildahRoot.TEMPORARY,
             "GODEBUG", "netdns=go", "BUILDAH_ISOLATION", "chroot", "_CONTAINERS_USERNS_CONFIGURED", "done");
+    /** buildah passes these on to the steps. */
+    private static final Pattern PROXY = Pattern.compile("(?i)(https?|ftp|no)_proxy");
     private static final int SIGKILL = 9;
     private static final Duration CHMOD_TIMEOUT = Duration.ofMinutes(10);
 
@@ -67,6 +70,8 @@ final class BuildahSandbox {
             files.mountDirectory(directory.getKey(), directory.getValue());
         }
         Map<String, String> variables = new TreeMap<>(call.variables());
+        workspace.host().environment().ofProgram(System.getenv()).entrySet().stream()
+                .filter(one -> PROXY.matcher(one.getKey()).matches()).forEach(one -> variables.put(one.getKey(), one.getValue()));
         variables.putAll(VARIABLES);
         List<String> command =
                 Stream.concat(Stream.of("/bin/sh", "-ec", PRELUDE + call.script(), "sh"), call.arguments().stream()).toList();
