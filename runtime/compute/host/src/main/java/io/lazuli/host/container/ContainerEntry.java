@@ -27,7 +27,7 @@ final class ContainerEntry implements SessionEntry {
         this.containerId = containerId;
         this.processJson = processJson;
         this.prefix = Stream.concat(IdSpace.get().enter().stream(), Stream.of("setpriv", "--no-new-privs",
-                "nsenter", "--target", Long.toString(containerShell.pid()), "--mount", "--pid", "--net")).toList();
+                "nsenter", "--target", Long.toString(containerShell.pid()), "--mount", "--pid", "--net", "setsid")).toList();
     }
 
     @Override

@@ -9,7 +9,7 @@ public final class ContainerErrors {
 
     private static final Pattern MESSAGE = Pattern.compile("level=(?:error|fatal) msg=\"(.*)\"");
     private static final Pattern PREAMBLE =
-            Pattern.compile("(runc run failed|exec failed|unable to start container process|error during container init): ");
+            Pattern.compile("(runc \\w+ failed|exec failed|unable to start container process|error during container init): ");
     private static final Pattern MISSING =
             Pattern.compile("exec: \"(.*?)\": .*(not found in \\$PATH|no such file or directory).*");
     private static final Pattern CHANGE_OF_USER = Pattern.compile("(?i)(chown|ownership|set(e|re|res)?[ug]id|(set|init) ?groups"

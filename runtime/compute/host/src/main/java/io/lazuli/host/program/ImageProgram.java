@@ -19,13 +19,11 @@ import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageFiles;
 import io.lazuli.host.room.ResourceConsumer;
 import io.lazuli.host.unsaved.WriteWatch;
-import io.lazuli.packing.ProfileWrapper;
 import io.lazuli.packing.image.ImageConfig;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +42,8 @@ final class ImageProgram implements Program {
     private List<ProcFiles.Listener> earlierListeners = List.of();
     /** A listener at one of these is no sign of a wrong web port. */
     private List<Integer> expectedPorts = List.of();
+    /** A session skips any other entrypoint, as in Docker. */
+    private List<String> profileWrapper = List.of();
 
     ImageProgram(Context run) {
         this.run = run;
@@ -62,6 +62,7 @@ final class ImageProgram implements Program {
             ImageLaunch launch = launch(image.config(), files, admission);
             List<Integer> exposed = image.config().exposedPorts();
             expectedPorts = exposed.contains(options.webPort()) ? exposed : List.of(options.webPort());
+            profileWrapper = options.holdsApplication() ? image.config().entrypoint() : List.of();
             furnish(files);
             run.volumes().attach(files, run.log());
             if (code.place().port() != 0) {
@@ -131,13 +132,8 @@ final class ImageProgram implements Program {
         }
     }
 
-    /** A further command skips the entrypoint, as in Docker, unless that is the profile's wrapper. */
-    private static List<String> wordsOf(List<String> command, ImageLaunch launch) {
-        if (command.isEmpty()) {
-            return launch.arguments();
-        }
-        return Collections.indexOfSubList(launch.arguments(), ProfileWrapper.WORDS) == 0
-                ? Stream.concat(ProfileWrapper.WORDS.stream(), command.stream()).toList() : command;
+    private List<String> wordsOf(List<String> command, ImageLaunch launch) {
+        return command.isEmpty() ? launch.arguments() : Stream.concat(profileWrapper.stream(), command.stream()).toList();
     }
 
     private void start(Container container, ImageLaunch launch, ResourceConsumer consumer)

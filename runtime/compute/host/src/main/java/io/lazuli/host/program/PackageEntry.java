@@ -48,11 +48,11 @@ record PackageEntry(ProcessHandle target, Optional<SystemCalls.OpenFile> owner, 
                 "/usr/bin/env", "PATH=/usr/bin:/bin", "setpriv", "--no-new-privs", "--inh-caps=-all");
         // Only root keeps capabilities through exec, and only root may change this set.
         boolean root = Files.readString(filesOf(init).resolve("uid_map")).strip().startsWith("0 ");
-        List<String> bounds = root ? List.of("--bounding-set=-all") : List.of();
+        List<String> last = root ? List.of("--bounding-set=-all", "setsid") : List.of("setsid");
         List<String> filter = sandbox.filterPrefix();
         SystemCalls.OpenFile owner = calls.openOwnerOf(filesOf(init).resolve("ns/pid"));
         return new PackageEntry(init, Optional.of(owner),
-                Stream.of(open(init, owner), sandbox.networkPrefix(), shell(ENTER_OWNER), filter, shell(ENTER), others, bounds)
+                Stream.of(open(init, owner), sandbox.networkPrefix(), shell(ENTER_OWNER), filter, shell(ENTER), others, last)
                         .flatMap(List::stream).toList(), launch);
     }
 

@@ -5,6 +5,7 @@ import io.lazuli.host.room.ResourceConsumer;
 import io.lazuli.host.session.SessionEntry;
 import io.lazuli.host.session.SessionStreams;
 import io.lazuli.host.session.SystemCalls;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -45,6 +46,24 @@ final class SessionProcess implements AutoCloseable {
         public void resize(int columns, int rows) {}
     }
 
+    private final class Input extends FilterOutputStream {
+
+        Input() {
+            super(leader.getOutputStream());
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            out.write(bytes, offset, length);
+        }
+
+        @Override
+        public void close() throws IOException {
+            super.close();
+            watcher.endInput();
+        }
+    }
+
     private final Machine machine;
     private final SessionEntry entry;
     private final Optional<SystemCalls.Pty> pty;
@@ -65,8 +84,7 @@ final class SessionProcess implements AutoCloseable {
         this.cancelled = cancelled;
         ProcessBuilder builder = machine.shell("-c", RESET_SIGNALS, "lazuli-session").redirectErrorStream(false);
         builder.command().addAll(entry.prefix());
-        // Below a prefix that forks, the shell needs a session of its own.
-        builder.command().addAll(entry.prefix().contains("--pid") ? List.of("setsid", "/bin/sh", "-s") : List.of("/bin/sh", "-s"));
+        builder.command().addAll(List.of("/bin/sh", "-s"));
         // The slave has no path in a sandbox. This shell leads no session yet, so it does not become its terminal.
         pty.ifPresent(open ->
                 builder.command().addAll(0, List.of("/bin/sh", "-c", "exec \"$@\" 4<>\"$0\"", open.path().toString())));
@@ -78,7 +96,7 @@ final class SessionProcess implements AutoCloseable {
     SessionStreams start(ResourceConsumer consumer, RunVolumes volumes) throws IOException, InterruptedException {
         ask("echo\n");
         shell = leader.descendants().filter(one -> one.children().findAny().isEmpty()).findAny().orElse(shell);
-        watcher = new SessionWatcher(machine, shell);
+        watcher = new SessionWatcher(machine, leader, shell);
         OomScore.raise(shell);
         consumer.join(leader.toHandle());
         String marks = watcher.markCommand() + volumes.join(leader.pid(), cancelled);
@@ -88,7 +106,7 @@ final class SessionProcess implements AutoCloseable {
         ask("{\n" + marks + streams + entry.script() + "exit 126\n}\n");
         await(entry::hasStarted);
         command = entry.command(shell);
-        return pty.isPresent() ? pty.get() : new Pipes(leader.getOutputStream(), leader.getInputStream(), leader.getErrorStream());
+        return pty.isPresent() ? pty.get() : new Pipes(new Input(), leader.getInputStream(), leader.getErrorStream());
     }
 
     /** Sends commands that answer with one byte. */

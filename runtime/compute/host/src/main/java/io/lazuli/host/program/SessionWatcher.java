@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 
 /**
  * Marks the processes of a session, and has a shell that kills them when it is closed or the node dies. The mark is the hard limit
- * of file locks, which leaves the soft one to the run's {@link ProcessMark}. For one thread; blocks.
+ * of file locks, which leaves the soft one to the run's {@link ProcessMark}. The shell keeps the command's input open until
+ * its true end, so input that was cut off never looks whole. Any thread; blocks.
  */
 final class SessionWatcher implements AutoCloseable {
 
@@ -18,8 +19,15 @@ final class SessionWatcher implements AutoCloseable {
     private static final long MAX_MARK = 999_999_999_999_999_999L;
     private static final int MAX_KILLS = 10;
     private static final String SCRIPT = """
-            trap '' HUP INT TERM
-            while read -r group; do kill -HUP -$group; done
+            trap '' HUP INT TERM PIPE
+            [ "$4" ] && exec 3>>"$4"
+            echo; exec >/dev/null 2>&1
+            while read -r order group; do
+                case $order in
+                    hang-up) kill -HUP -$group;;
+                    end-input) exec 3>&-;;
+                esac
+            done
             kill -KILL -$2
             kills=$3
             cd /proc || exit
@@ -33,12 +41,20 @@ final class SessionWatcher implements AutoCloseable {
     private final Pattern line = Pattern.compile("Max file locks .* " + mark + " ");
     private final ProcessBuilder builder;
     private Process watcher;
+    private boolean closed;
 
-    /** @param shell the first process of the session; it leads a group */
-    SessionWatcher(Machine machine, ProcessHandle shell) throws IOException {
+    /**
+     * @param leader the process that the node has started
+     * @param shell the first one to get the mark; it leads a group, and waits
+     */
+    SessionWatcher(Machine machine, Process leader, ProcessHandle shell) throws IOException {
         this.builder = machine.shell("-c", SCRIPT, "lazuli-session-watcher", line.pattern(), Long.toString(shell.pid()),
-                Integer.toString(MAX_KILLS)).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+                Integer.toString(MAX_KILLS));
+        builder.command().add(machine.hasProc() ? "/proc/" + leader.pid() + "/fd/0" : "");
         this.watcher = builder.start();
+        watcher.getInputStream().readNBytes(1);
+        // Later that descriptor may be any file.
+        builder.command().removeLast();
     }
 
     /** The line that marks a shell. It sets the soft limit too, so it goes before that of the run. */
@@ -54,7 +70,7 @@ final class SessionWatcher implements AutoCloseable {
         }
     }
 
-    void keepAlive() throws IOException {
+    synchronized void keepAlive() throws IOException {
         if (!watcher.isAlive()) {
             watcher = builder.start();
         }
@@ -63,12 +79,23 @@ final class SessionWatcher implements AutoCloseable {
     /** Sends SIGHUP to the group that this process leads. */
     void hangUp(ProcessHandle command) throws IOException {
         keepAlive();
-        watcher.getOutputStream().write((command.pid() + "\n").getBytes(StandardCharsets.US_ASCII));
+        order("hang-up " + command.pid());
+    }
+
+    synchronized void endInput() throws IOException {
+        if (!closed && watcher.isAlive()) {
+            order("end-input");
+        }
+    }
+
+    private synchronized void order(String order) throws IOException {
+        watcher.getOutputStream().write((order + "\n").getBytes(StandardCharsets.US_ASCII));
         watcher.getOutputStream().flush();
     }
 
     @Override
-    public void close() throws IOException {
+    public synchronized void close() throws IOException {
+        closed = true;
         watcher.getOutputStream().close();
     }
 }

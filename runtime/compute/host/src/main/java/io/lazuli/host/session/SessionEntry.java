@@ -7,7 +7,10 @@ import java.util.Optional;
 /** How one session gets to the place of a running program. For the session's thread; blocks. */
 public interface SessionEntry extends AutoCloseable {
 
-    /** The words that run the command after them there, with the standard streams and descriptor 4. They have nothing private. */
+    /**
+     * The words that run the command after them there, with the standard streams and descriptor 4. If they fork, they end with
+     * {@code setsid}. They have nothing private.
+     */
     List<String> prefix();
 
     /**

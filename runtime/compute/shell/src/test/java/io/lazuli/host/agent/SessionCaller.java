@@ -39,8 +39,8 @@ record SessionCaller(Session session) implements AutoCloseable {
     String result() throws IOException {
         try (session) {
             streams().input().close();
-            return new String(streams().output().readAllBytes(), UTF_8) + "|" + new String(streams().errors().readAllBytes(), UTF_8)
-                    + "|" + exit().exitCode();
+            return new String(streams().output().readAllBytes(), UTF_8) + "|"
+                    + new String(streams().errors().readAllBytes(), UTF_8) + "|" + exit().exitCode();
         }
     }
 

@@ -92,7 +92,8 @@ class SessionProcessesTest extends ImageFixture {
     void aCommandHasTheFilesVariablesAndRightsOfItsInstanceAndLeavesItAlone(Place where) throws IOException {
         InstanceStatus before = startInstance(where);
         assertEquals(exec("cat rights").result(), exec(RIGHTS).result());
-        assertEquals("private\0\r\n|" + SECRET + "|7", exec("cat; printf %s \"$TOKEN\" >&2; exit 7").type("private\0\r\n").result());
+        assertEquals("private\0\r\n|" + SECRET + "|7",
+                exec("cat; printf %s \"$TOKEN\" >&2; exit 7").type("private\0\r\n").result());
         assertEquals("x\n".repeat(100_000) + "||0", exec("yes x 2>&- | head -n 100000 >/dev/stdout").result());
         assertEquals("||143", exec("kill 0").result());
         try (SessionCaller caller = exec(TERMINAL, "sh")) {
@@ -146,7 +147,7 @@ class SessionProcessesTest extends ImageFixture {
         }
         assertEquals(new RunResult(RunResult.State.FAILED, 3, "the program exited with code 3"), resultOf(shell));
 
-        JobProtocol.Order piped = order("cat");
+        JobProtocol.Order piped = order("sh", "-c", "cat");
         assertEquals("private||0", attach(piped, Optional.empty()).type("private").result());
         assertEquals(RunResult.State.SUCCEEDED, resultOf(piped).state());
 
@@ -156,7 +157,7 @@ class SessionProcessesTest extends ImageFixture {
         }
         resultOf(interrupted);
 
-        JobProtocol.Order left = order("cat");
+        JobProtocol.Order left = order("sh", "-c", "cat");
         attach(left, TERMINAL).type("private").expect("private").close();
         assertEquals(RunResult.State.STOPPED, resultOf(left).state());
         assertNothingLogged();
@@ -173,16 +174,27 @@ class SessionProcessesTest extends ImageFixture {
     }
 
     @Test
+    void inputThatIsCutOffNeverLooksWhole() throws IOException {
+        startInstance(Place.PLAIN);
+        SessionCaller caller = exec("(trap '' HUP; echo up; read line; echo >whole); true").expect("up");
+        caller.close();
+        caller.exit();
+        assertEquals("||1", exec("test -e whole").result());
+    }
+
+    @Test
     void aRefusalNamesItsCause() throws IOException {
         JobProtocol.Order missing = order("nothing");
         assertTrue(attach(missing, TERMINAL).refusal().contains("'nothing' was not found"));
         startInstance(Place.IMAGE);
+        assertTrue(attach(order("nothing"), TERMINAL).refusal().contains("the image has no program 'nothing'"));
         assertTrue(exec(TERMINAL, "nothing").refusal().contains("the image has no program 'nothing'"));
         assertTrue(exec("a\0b").refusal().contains("NUL"));
         assertTrue(new SessionCaller(sessions().exec(InstanceKey.parse(KEY), any -> false, List.of("sh"), TERMINAL)).refusal()
                 .contains("is not running"));
         stop();
-        assign(1, new InstanceSpec(InstanceKey.parse(KEY), 1, digest(), RoleKind.WORKER, "Some", Isolation.NODE, Map.of(), 1, 32));
+        assign(1, new InstanceSpec(
+                InstanceKey.parse(KEY), 1, digest(), RoleKind.WORKER, "Some", Isolation.NODE, Map.of(), 1, 32));
         assertTrue(exec("true").refusal().contains("neither a program nor an image; use 'lazuli run -i shop/main"));
     }
 
