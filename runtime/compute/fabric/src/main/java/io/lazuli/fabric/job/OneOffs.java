@@ -12,9 +12,7 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.SignInRule;
 import io.lazuli.host.packages.ProgramCommand;
-import io.lazuli.packing.ProfileWrapper;
 import io.lazuli.packing.ShellLine;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -104,9 +102,7 @@ final class OneOffs {
     /** The entrypoint of a built application stays, because it only sets the variables of its profile. */
     private static ImageOptions withoutEntrypoint(ImageOptions image) {
         ImageProcess own = image.process();
-        // The last word is the wrapper's script, which may be that of another release.
-        List<String> wrapper = ProfileWrapper.WORDS.subList(0, ProfileWrapper.WORDS.size() - 1);
-        return Collections.indexOfSubList(own.entrypoint(), wrapper) == 0 ? image
+        return image.holdsApplication() ? image
                 : image.withProcess(new ImageProcess(true, List.of(), own.workingDirectory(), own.user(), own.stopSignal()));
     }
 

@@ -35,7 +35,6 @@ import io.lazuli.host.VolumeMount;
 import io.lazuli.host.VolumeOptions;
 import io.lazuli.host.VolumeVersion;
 import io.lazuli.kernel.NodeId;
-import io.lazuli.packing.ProfileWrapper;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +115,7 @@ class JobPlannerTest {
         assertEquals(List.of("sh", "$$(date)"), run.command());
         assertEquals(0, run.job().timeoutMillis());
 
-        ImageOptions built = run.image().withProcess(new ImageProcess(true, ProfileWrapper.WORDS, "/app", "", ""));
+        ImageOptions built = ImageOptions.of(ImageOptions.BUILT_IN + "node:22", run.image().digest(), Map.of(), 0);
         assertEquals(built, OneOffs.interactive(job.withOptions(run.withImage(built)), List.of("sh")).options().image());
     }
 

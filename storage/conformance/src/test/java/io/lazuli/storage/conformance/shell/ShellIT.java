@@ -3,6 +3,7 @@ package io.lazuli.storage.conformance.shell;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
@@ -45,6 +46,7 @@ class ShellIT {
 
     @TempDir
     static Path folder;
+    private static Path launcher;
     private static TestCloud cloud;
 
     /** A client, and its command, which ignores a hang-up. */
@@ -59,6 +61,7 @@ class ShellIT {
 
     @BeforeAll
     static void start() throws IOException {
+        launcher = LazuliCloud.launcher();
         Path shop = Files.createDirectory(folder.resolve("shop"));
         Files.writeString(shop.resolve("service.conf"), """
                 name = shop
@@ -168,7 +171,8 @@ class ShellIT {
     private static Held hold(String edge, String token, String way) throws IOException {
         Process client = launch(edge, token,
                 "exec \"$@\" " + way + " -- sh -c 'trap \"\" HUP; echo $$; exec sleep 3600' < /dev/zero");
-        return new Held(client, ProcessHandle.of(Long.parseLong(client.inputReader().readLine())).orElseThrow());
+        String pid = assertTimeoutPreemptively(Await.PATIENCE, () -> client.inputReader().readLine());
+        return new Held(client, ProcessHandle.of(Long.parseLong(pid)).orElseThrow());
     }
 
     private static String shell(String script) throws IOException {
@@ -179,7 +183,7 @@ class ShellIT {
 
     /** In the script, {@code "$@"} is the launcher with the cloud's options. */
     private static Process launch(String edge, String token, String script) throws IOException {
-        ProcessBuilder bash = new ProcessBuilder("bash", "-c", script, "bash", LazuliCloud.launcher().toString(),
+        ProcessBuilder bash = new ProcessBuilder("bash", "-c", script, "bash", launcher.toString(),
                 "--endpoint=" + cloud.adminEndpoint(edge), "--token=" + token);
         bash.environment().putAll(Map.of("HOME", folder.toString(), "LAZULI_JAVA_HOME", System.getProperty("java.home")));
         CLIENTS.add(bash.directory(folder.toFile()).redirectErrorStream(true).start());
