@@ -810,3 +810,15 @@ tests:
         exp_alerts:
           - exp_labels: {job: lazuli, severity: critical, volume: "wiki/web/0/data"}
             exp_annotations: {summary: "The volume wiki/web/0/data has a damaged newest snapshot. See 'lazuli status'."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_builds_longest_wait_seconds{job="lazuli", instance="a"}'
+        values: 0+60x60
+    alert_rule_test:
+      - {alertname: LazuliBuildsWait, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliBuildsWait
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning}
+            exp_annotations: {summary: "A build has waited for a node for over 10 minutes. See 'lazuli doctor'."}

@@ -444,6 +444,13 @@ groups:
         annotations:
           summary: "The volume {{ $labels.volume }} has a damaged newest snapshot. See 'lazuli status'."
 
+      - alert: LazuliBuildsWait
+        expr: max by (job) (lazuli_builds_longest_wait_seconds) > 600
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "A build has waited for a node for over 10 minutes. See 'lazuli doctor'."
+
       - alert: LazuliAuditLogStalled
         expr: lazuli_audit_waiting > 0
         for: 10m

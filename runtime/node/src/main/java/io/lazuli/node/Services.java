@@ -4,6 +4,7 @@ import io.lazuli.admin.NodeAdmin;
 import io.lazuli.admin.tokens.NodeTokens;
 import io.lazuli.audit.NodeAudit;
 import io.lazuli.backup.service.NodeBackups;
+import io.lazuli.builder.control.BuildService;
 import io.lazuli.builder.toolchain.ToolchainService;
 import io.lazuli.certs.NodeCertificates;
 import io.lazuli.certs.acme.NodeAcme;
@@ -125,6 +126,7 @@ public final class Services {
                 new NodeUnsavedFiles(),
                 new NodeRoles(),
                 new ShellService(),
+                new BuildService(),
                 new NodeBackups(),
                 new NodeUpgrades(process),
                 new NodeRelay(),

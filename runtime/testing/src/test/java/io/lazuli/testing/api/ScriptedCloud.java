@@ -139,6 +139,7 @@ final class ScriptedCloud implements AutoCloseable {
         ScriptedToolchains.addTo(routes);
         ScriptedNetworks.routes(script).addTo(routes);
         ScriptedVolumes.routes(script).addTo(routes);
+        ScriptedBuilds.routes().addTo(routes);
         ScriptedImages.routes().addTo(routes);
         ScriptedProjects.routes(script).addTo(routes);
         new LinkRoutes(accounts, () -> null, clock).addTo(routes);

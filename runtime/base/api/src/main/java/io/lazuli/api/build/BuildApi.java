@@ -62,9 +62,10 @@ public final class BuildApi {
      * @param dockerfiles none if a build command or a recipe builds the source
      * @param registrySecret the project's secret with the credentials for base images
      * @param settings those that the deploy of the result will set; the build gets the marked ones
+     * @param unset the keys that this deploy will take back
      */
     public record Order(String requestId, String commit, List<Dockerfile> dockerfiles, boolean noCache, String registrySecret,
-            @Omittable ConfigApi.Settings settings) {}
+            @Omittable ConfigApi.Settings settings, List<String> unset) {}
 
     /**
      * One image to build. Both paths begin at the top of the source.
@@ -123,11 +124,10 @@ public final class BuildApi {
      * It is stored for the grace time of an upload, and whoever has started the build may deploy it.
      *
      * @param packageDigest empty if Dockerfiles were built
-     * @param serviceConf of that package; only whoever has started the build gets it
      * @param notes sentences about what was found and what was left out
      * @param images by the names of the Dockerfiles
      */
-    public record Result(String packageDigest, String serviceConf, List<String> notes, Map<String, Image> images) {}
+    public record Result(String packageDigest, List<String> notes, Map<String, Image> images) {}
 
     /** @param manifests their digests by architecture */
     public record Image(String digest, Map<String, String> manifests, List<String> volumes, List<Integer> exposedPorts) {}

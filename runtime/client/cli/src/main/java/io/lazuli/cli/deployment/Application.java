@@ -193,7 +193,8 @@ final class Application implements AutoCloseable {
         // A wrong reference or name is refused before the build.
         images.ifPresent(present -> present.resolve(request.name()));
         BuildApi.Order order = new BuildApi.Order(UUID.randomUUID().toString(), planned.commitText(), planned.dockerfiles(),
-                flags.noCache(), images.map(ImageDeployment::secretOfBases).orElse(""), given.body().withBuild(change, null));
+                flags.noCache(), images.map(ImageDeployment::secretOfBases).orElse(""), given.body().withBuild(change, null),
+                given.unset());
         BuildApi.Build built = LocalPackage.packing(label(), () -> planned.run(command.admin(), told, order));
         if (images.isEmpty()) {
             return new Built(built.number(), built.result().packageDigest());

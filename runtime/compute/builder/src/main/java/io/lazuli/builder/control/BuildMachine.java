@@ -1,0 +1,57 @@
+package io.lazuli.builder.control;
+
+import io.lazuli.builder.docker.Buildah;
+import io.lazuli.builder.work.BuildExecutor;
+import io.lazuli.host.NodeReport;
+import io.lazuli.host.Tenancy;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.packing.recipe.Language;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * This compute node as a place for builds.
+ *
+ * @param report asks the node's agent, and blocks
+ */
+record BuildMachine(String node, int slots, BuildExecutor executor, Supplier<NodeReport> report,
+        Function<BuildRecord, BuildRunner.Execution> executions) implements BuildRunner.Machine {
+
+    @Override
+    public BuildOffer offer(BuildNeeds needs) {
+        boolean containers = needs.method() != BuildNeeds.Method.NODE_TOOLCHAIN;
+        Optional<String> problem = closure()
+                .or(() -> needs.method() == BuildNeeds.Method.DOCKERFILE ? Buildah.problem() : Optional.empty())
+                .or(() -> executor.problem(needs.tenancy(), containers));
+        if (problem.isPresent()) {
+            return new BuildOffer(node, problem.get(), false, Map.of());
+        }
+        boolean sandbox = needs.tenancy().sandbox() || needs.tenancy().network();
+        Map<String, List<String>> versions = needs.languages().stream().flatMap(word -> Language.named(word).stream())
+                .collect(Collectors.toMap(Language::word, language -> executor.versions(language, sandbox)));
+        return new BuildOffer(
+                node, "", containers && !Blocking.await(executor.host().containers().check()).hasSubordinateIds(), versions);
+    }
+
+    @Override
+    public boolean acceptsBuilds() {
+        return closure().or(() -> executor.problem(Tenancy.DEFAULT, false)).isEmpty();
+    }
+
+    @Override
+    public BuildRunner.Execution start(BuildRecord build) {
+        return executions.apply(build);
+    }
+
+    private Optional<String> closure() {
+        if (slots == 0) {
+            return Optional.of("its lazuli.builds.max-per-node is 0");
+        }
+        NodeReport now = report.get();
+        return now.drained() ? Optional.of("it is drained") : now.leaving() ? Optional.of("it is stopping") : Optional.empty();
+    }
+}

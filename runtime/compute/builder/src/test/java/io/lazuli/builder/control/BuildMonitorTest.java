@@ -1,0 +1,93 @@
+package io.lazuli.builder.control;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.lazuli.fabric.api.FabricService;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class BuildMonitorTest {
+
+    private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(CatalogFixture.SETTINGS.maxWaitMillis());
+
+    private final CatalogFixture cloud = new CatalogFixture();
+    private final Map<String, FabricService.NameState> changed = new HashMap<>();
+    private final BuildMonitor monitor = new BuildMonitor(cloud.catalog(), () -> CompletableFuture.completedStage(Set.of("up")),
+            this::nameState, CatalogFixture.SETTINGS.maxWaitMillis());
+
+    private CompletionStage<FabricService.NameState> nameState(String name) {
+        return CompletableFuture.completedStage(changed.getOrDefault(name,
+                new FabricService.NameState(1, Optional.of("red"), Optional.of(CatalogFixture.DEPLOYED_AT_MILLIS))));
+    }
+
+    @Test
+    void anIdleCloudPaysOneRead() {
+        monitor.run(0);
+
+        assertEquals(1, cloud.store().scans());
+        assertEquals(List.of(), cloud.store().commits());
+    }
+
+    @Test
+    void aBuildIsLostWhenAllItsNodesStaySilentAndALateResultCountsForNothing() {
+        BuildRecord running = cloud.run("red", "a", "down");
+        BuildRecord stranded = cloud.queue("red", "b", "down");
+        BuildRecord hopeful = cloud.queue("red", "c", "down", "up");
+        IntStream.range(1, BuildMonitor.MAX_SILENT_ROUNDS).forEach(monitor::run);
+        assertEquals(3, cloud.catalog().unfinished().size());
+
+        monitor.run(9);
+        cloud.catalog().succeed(running, CatalogFixture.PRODUCT);
+
+        assertEquals(List.of(BuildState.LOST, BuildState.LOST, BuildState.QUEUED), cloud.states(running, stranded, hopeful));
+    }
+
+    @Test
+    void everyWaitEndsButNotByAWrongDate() {
+        BuildRecord running = cloud.run("red", "a", "up");
+        BuildRecord queued = cloud.queue("red", "b", "up");
+        BuildRecord abandoned = cloud.start("red", "c");
+        monitor.run(0);
+        cloud.clock().advanceMillis(Duration.ofDays(400).toMillis());
+        monitor.run(MAX_WAIT_NANOS - 1);
+        assertEquals(3, cloud.catalog().unfinished().size());
+
+        monitor.run(MAX_WAIT_NANOS);
+
+        assertEquals(List.of(BuildState.RUNNING, BuildState.FAILED, BuildState.FAILED), cloud.states(running, queued, abandoned));
+    }
+
+    @Test
+    void aBuildStopsWhenItsDeploymentIsRemovedOrAnotherProjectTakesItsName() {
+        BuildRecord removed = cloud.run("red", "a", "up");
+        BuildRecord overtaken = cloud.run("blue", "b", "up");
+        changed.put("a", new FabricService.NameState(2, Optional.of("red"), Optional.empty()));
+
+        monitor.run(0);
+
+        assertEquals(List.of(BuildState.STOPPED, BuildState.STOPPED), cloud.states(removed, overtaken));
+    }
+
+    @Test
+    void aLongWaitIsATroubleOfItsOwnProjectOnly() {
+        BuildHealth health = new BuildHealth(cloud.catalog(), this::nameState, cloud.clock());
+        cloud.run("red", "a", "up");
+        cloud.queue("red", "b", "up");
+        cloud.queue("blue", "c", "up");
+        assertEquals(List.of(), health.troubles());
+
+        cloud.clock().advanceMillis(BuildHealth.LONG_WAIT.toMillis());
+
+        assertEquals(List.of("build 1 of 'b' waits for a node: the nodes that can build it run other builds"),
+                health.troubles().stream().map(trouble -> trouble.problem() + ": " + trouble.cause()).toList());
+    }
+}
