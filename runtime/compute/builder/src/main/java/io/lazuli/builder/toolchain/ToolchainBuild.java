@@ -19,9 +19,14 @@ import io.lazuli.packing.recipe.Language;
 import io.lazuli.packing.recipe.ToolchainNeed;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /** Builds a package by a recipe or a command, in an image of the cloud's owner. For the build's thread; blocks. */
 public record ToolchainBuild(ImagePulls pulls, ImageStore store) {
+
+    /** The items of a large folder take much of the node's heap, so builds make their layers one after the other. */
+    private static final Lock EXTENDING = new ReentrantLock(true);
 
     /**
      * The package's file goes with the workspace. The image that it may name is stored.
@@ -45,8 +50,14 @@ public record ToolchainBuild(ImagePulls pulls, ImageStore store) {
             }
             // A cache may have code that was compiled for one image.
             shell.build(plan.script(), workspace.cache("image " + manifest));
-            return new ToolchainImage(store, sender, reference, architecture, manifest)
-                    .extendWith(NodeBuild.pack(workspace, plan), traits, workspace.newDirectory("layer"));
+            Packed built = NodeBuild.pack(workspace, plan);
+            EXTENDING.lockInterruptibly();
+            try {
+                return new ToolchainImage(store, sender, reference, architecture, manifest)
+                        .extendWith(built, traits, workspace.newDirectory("layer"));
+            } finally {
+                EXTENDING.unlock();
+            }
         } catch (InvalidPackageException | ImageException e) {
             throw new BuildFailure(e.getMessage());
         }

@@ -1,5 +1,6 @@
 package io.lazuli.builder.toolchain;
 
+import io.lazuli.api.ApiException;
 import io.lazuli.builder.work.BuildFailure;
 import io.lazuli.host.container.ImageLaunch;
 import io.lazuli.host.packages.InvalidPackageException;
@@ -8,6 +9,7 @@ import io.lazuli.host.packages.ProgramVariables;
 import io.lazuli.host.packages.RoleManifest;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.image.store.ImageStore;
+import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.packing.ApplicationLayer;
 import io.lazuli.packing.Packed;
 import io.lazuli.packing.PackingException;
@@ -29,9 +31,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A toolchain that the sender has pulled, on which it stores built applications. Methods block. */
 record ToolchainImage(ImageStore store, ImageStore.Sender sender, String reference, String architecture, String manifestDigest) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ToolchainImage.class);
+    private static final int MAX_BUSY_ANSWERS = 20;
+    private static final Backoff RETRIES = Backoff.exponential(100, 10_000);
 
     /**
      * What only the files of an image tell.
@@ -42,7 +50,7 @@ record ToolchainImage(ImageStore store, ImageStore.Sender sender, String referen
 
     /** Returns a package whose programs run in this image with one more layer, or the given one if it needs no image. */
     Packed extendWith(Packed built, Traits traits, Path scratch)
-            throws IOException, PackingException, InvalidPackageException, ImageException {
+            throws IOException, PackingException, InvalidPackageException, ImageException, InterruptedException {
         List<RoleManifest> checked = RolePackage.read(built.file(), scratch).roles();
         ApplicationRoles roles = new ApplicationRoles(RolePackage.describe(built.file()).serviceConf(), checked);
         boolean runsOnlyItself = checked.stream().allMatch(role -> ProgramCommand.runsOwnJar(role.options().command()));
@@ -51,28 +59,42 @@ record ToolchainImage(ImageStore store, ImageStore.Sender sender, String referen
         }
         try (built) {
             ApplicationLayer layer = new ApplicationLayer(built, traits.uid(), traits.gid());
-            String digest = store(layer, traits, scratch.resolve("layer.tar.gz")).digest();
+            Path file = scratch.resolve("layer.tar.gz");
+            layer.write(file);
+            String digest = storeWithRetries(built, traits, file).digest();
             ImageLock.Entry image = new ImageLock.Entry(digest, Map.of(architecture, digest), List.of(), List.of());
             return layer.pack(roles.inImage(reference, image), !roles.hasOnlyPrograms(), scratch);
         }
     }
 
-    private Blob store(ApplicationLayer layer, Traits traits, Path file) throws IOException, PackingException, ImageException {
+    private Blob storeWithRetries(Packed built, Traits traits, Path layer)
+            throws IOException, ImageException, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return store(built, traits, layer);
+            } catch (ApiException e) {
+                if (e.status() != 503 || attempt == MAX_BUSY_ANSWERS) {
+                    throw new BuildFailure("its image could not be stored: " + e.getMessage());
+                }
+                LOG.debug("A build in {} waits for the store: {}", reference, e.getMessage());
+                Thread.sleep(RETRIES.delayMillis(attempt));
+            }
+        }
+    }
+
+    private Blob store(Packed built, Traits traits, Path layer) throws IOException, ImageException {
         byte[] manifestBytes = read(manifestDigest);
         ImageManifest manifest = ImageManifest.parse(manifestBytes);
         byte[] configBytes = read(manifest.config().digest());
         PlatformImage base = manifest.image(configBytes);
-        layer.write(file);
-        ExtendedImage image =
-                new ExtendedImage(manifestBytes, configBytes, file, startOf(layer.application(), base.config(), traits));
+        ExtendedImage image = new ExtendedImage(manifestBytes, configBytes, layer, startOf(built, base.config(), traits));
         // The question also keeps the layers until the deploy.
         if (!store.missing(sender, base.layers()).isEmpty()) {
             throw gone();
         }
-        try (InputStream bytes = Files.newInputStream(file)) {
+        try (InputStream bytes = Files.newInputStream(layer)) {
             store.put(sender, image.layer(), bytes);
         }
-        Files.delete(file);
         store.put(sender, Digests.blobOf(image.config()), new ByteArrayInputStream(image.config()));
         return store.putManifest(sender, image.manifest());
     }

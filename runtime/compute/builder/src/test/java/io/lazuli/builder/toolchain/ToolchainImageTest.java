@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.api.ApiException;
 import io.lazuli.api.Caller;
 import io.lazuli.host.packages.RoleManifest;
 import io.lazuli.host.packages.RolePackage;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,7 @@ class ToolchainImageTest {
     private final TestImage base = new TestImage().layer(new TestTar().file("tool", "text")).user("ada").command("repl")
             .environment("PATH=/opt").set("Volumes", "{\"/cache\":{}}");
     private final Map<String, byte[]> blobs = new HashMap<>(base.blobs());
+    private final AtomicBoolean busy = new AtomicBoolean();
 
     @TempDir
     private Path folder;
@@ -100,6 +103,13 @@ class ToolchainImageTest {
         assertTrue(assertThrows(PackingException.class, () -> extend(built)).getMessage().contains("lib/.wh.tool"));
     }
 
+    @Test
+    void aBusyStoreDoesNotFailTheBuild() throws Exception {
+        busy.set(true);
+        Packed result = extend(pack(Map.of("Procfile", "web: serve")));
+        assertTrue(blobs.containsKey(RolePackage.read(result.file()).roles().getFirst().options().image().digest()));
+    }
+
     private Packed pack(Map<String, String> files) throws IOException, PackingException {
         for (Map.Entry<String, String> file : files.entrySet()) {
             Files.createDirectories(folder.resolve(file.getKey()).getParent());
@@ -109,12 +119,12 @@ class ToolchainImageTest {
     }
 
     private Packed extend(Packed built) throws Exception {
-        return new ToolchainImage(new MapStore(blobs), new ImageStore.Sender(Caller.ADMIN, "default"), "tools.example/a:1",
-                TestImage.ARCHITECTURE, base.digest())
+        return new ToolchainImage(new MapStore(blobs, busy), new ImageStore.Sender(Caller.ADMIN, "default"),
+                "tools.example/a:1", TestImage.ARCHITECTURE, base.digest())
                 .extendWith(built, new ToolchainImage.Traits(1000, 50, Optional.empty()), scratch);
     }
 
-    private record MapStore(Map<String, byte[]> blobs) implements ImageStore {
+    private record MapStore(Map<String, byte[]> blobs, AtomicBoolean busy) implements ImageStore {
         @Override
         public Set<String> architectures() {
             return Set.of(TestImage.ARCHITECTURE);
@@ -132,6 +142,9 @@ class ToolchainImageTest {
 
         @Override
         public void put(Sender sender, Blob blob, InputStream bytes) throws IOException {
+            if (busy.getAndSet(false)) {
+                throw ApiException.busy("too many uploads");
+            }
             blobs.put(blob.digest(), Digests.verifying(bytes, blob).readAllBytes());
         }
 

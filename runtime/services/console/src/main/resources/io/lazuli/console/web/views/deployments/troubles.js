@@ -23,6 +23,7 @@ export async function readTroubles(query, signal) {
 /** Where to see more of it. `project` is that of its deployment, if that is known. */
 export function troubleLink({ kind, deployment, account, name, role }, project) {
   if (kind === 'database') return { label: 'Open database', href: href(['databases', name]) };
+  if (kind === 'build') return { label: 'Show builds', href: href(['builds', deployment], { project }) };
   if (kind === 'report') {
     return may('operator', `database/${name}`) ? { label: 'Open report', href: href(['reports', name, role]) }
       : { label: 'Open database', href: href(['databases', name]) };
