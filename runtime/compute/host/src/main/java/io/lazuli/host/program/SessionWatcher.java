@@ -8,9 +8,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 
 /**
- * Marks the processes of a session, and has a shell that kills them when it is closed or the node dies. The mark is the hard limit
- * of file locks, which leaves the soft one to the run's {@link ProcessMark}. The shell keeps the command's input open until
- * its true end, so input that was cut off never looks whole. Any thread; blocks.
+ * Marks the processes of a session, and has a shell that kills them when it is closed or the node dies. The mark is the hard
+ * limit of file locks, which leaves the soft one to the run's {@link ProcessMark}. The shell keeps the command's input open
+ * until its true end, so input that was cut off never looks whole. Any thread; blocks.
  */
 final class SessionWatcher implements AutoCloseable {
 

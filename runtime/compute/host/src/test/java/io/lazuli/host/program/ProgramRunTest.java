@@ -227,7 +227,8 @@ class ProgramRunTest {
                         LinkAddress.NONE));
         run = ProgramRun.start(code, logs(), Programs.STORAGE, new RoleEnvironment(List.of(), List.of()),
                 new ProgramFiles(new PackageTrees(), true),
-                Programs.room(directory), Programs.noVolumes(code, directory), new SessionMode.None(), events.getRef()::tell, machine);
+                Programs.room(directory), Programs.noVolumes(code, directory),
+                new SessionMode.None(), events.getRef()::tell, machine);
     }
 
     private ProcessHandle awaitProcess() {
