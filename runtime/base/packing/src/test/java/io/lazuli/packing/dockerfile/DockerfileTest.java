@@ -100,9 +100,9 @@ class DockerfileTest {
 
     @Test
     void anyTextIsTranslatedOrRefusedAndSurvivesQuoting() throws Exception {
-        List<String> parts = List.of("\nFROM ", "\nRUN ", "\nCOPY ", "\nADD ", "\nARG ", "\nENV ", "\nVOLUME ", "\nWORKDIR ", " AS ",
-                "--mount=", "--from=", "type=secret", "from", "<<", "\na\n", "a", "0", " ", "\\", "\n", "$", "${", "}", ":-", "=",
-                ",", "'", "\"", "[", "]", "null", "#");
+        List<String> parts = List.of("\nFROM ", "\nRUN ", "\nCOPY ", "\nADD ", "\nARG ", "\nENV ", "\nVOLUME ", "\nWORKDIR ",
+                " AS ", "--mount=", "--from=", "type=secret", "from", "<<", "\na\n", "a", "0", " ", "\\", "\n", "$", "${", "}",
+                ":-", "=", ",", "'", "\"", "[", "]", "null", "#");
         Random random = new Random(TestSeed.get());
         Instruction any = new Instruction(1, "ARG", List.of(), "", List.of());
         for (int round = 0; round < 3_000; round++) {

@@ -33,12 +33,14 @@ final class BaseImages {
             buildah mount "$trial" >/dev/null
             buildah rm "$trial" >/dev/null
             """;
+    private static final int MAX_PROGRESS_LINES = 5;
 
     private final DockerBuild cloud;
     private final Workspace workspace;
     private final BuildahSandbox sandbox;
     private final LayerCache.Index cached;
     private final LayerCache.Index used;
+    private long reportedBytes;
 
     /** @param used gets the images, and the layers of those that are pulled */
     BaseImages(DockerBuild cloud, Workspace workspace, BuildahSandbox sandbox, LayerCache.Index cached, LayerCache.Index used) {
@@ -71,6 +73,7 @@ final class BaseImages {
     private BuildahInputs.LocalImage pull(String reference, String secret)
             throws IOException, ImageException, InterruptedException {
         workspace.say("Pulling " + reference);
+        reportedBytes = 0;
         String digest = manifestOf(reference, cloud.pulls().pull(cloud.sender(), reference, secret, this::report));
         ImageManifest manifest = ImageManifest.parse(read(digest));
         byte[] original = read(manifest.config().digest());
@@ -87,7 +90,8 @@ final class BaseImages {
     }
 
     private void report(PullApi.Progress progress) {
-        if (progress.missingBytes() > 0) {
+        if (progress.fetchedBytes() - reportedBytes > progress.missingBytes() / MAX_PROGRESS_LINES) {
+            reportedBytes = progress.fetchedBytes();
             workspace.say("  " + (progress.fetchedBytes() >> 20) + " of "
                     + Math.ceilDiv(progress.missingBytes(), 1 << 20) + " MiB");
         }

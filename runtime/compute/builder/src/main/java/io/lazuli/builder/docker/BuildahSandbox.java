@@ -82,7 +82,7 @@ final class BuildahSandbox {
     void require(String action, Call call) throws IOException, InterruptedException {
         if (run(call, workspace::say) != 0) {
             cache.discard();
-            throw new BuildFailure("buildah cannot " + action + ", as the log tells; the next build has an empty cache");
+            throw new BuildFailure("buildah cannot " + action + ", see the log; the next build has an empty cache");
         }
     }
 }

@@ -92,12 +92,12 @@ final class BuildahSession {
 
     private ImageLock.Entry buildOne(DockerTarget target, BuildahScript script, String tag, BuildahLog log)
             throws IOException, ImageException, InterruptedException {
-        workspace.say("Building " + target.order().name() + " with buildah 1." + buildah.minorVersion());
+        String name = DockerTarget.nameOf(target.order());
+        workspace.say("Building " + name + " with buildah 1." + buildah.minorVersion());
         script.notes().forEach(workspace::say);
         int exitCode = sandbox.run(target.prepare(script, tag, workspace), log);
         if (exitCode != 0) {
-            throw new BuildFailure("a step in the Dockerfile of " + target.order().name() + " has failed with exit code "
-                    + exitCode + "; the log has its reason");
+            throw new BuildFailure("a step of " + name + " has failed with exit code " + exitCode + "; the log has its reason");
         }
         Map<String, Blob> known = new HashMap<>(cached.layers());
         known.putAll(resultLayers);

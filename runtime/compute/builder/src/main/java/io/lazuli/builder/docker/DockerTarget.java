@@ -31,9 +31,10 @@ record DockerTarget(BuildApi.Dockerfile order, Dockerfile file, StepVariables va
     private static final String SOURCE = "/source";
     /** The command line has applied the user's patterns, and adds a Dockerfile that is not in the context under this name. */
     private static final String IGNORED = ".lazuli.Dockerfile*\n";
-    /** The container has a filter of system calls already. */
+    /** The steps keep the container's filter of system calls, its limit of open files, and its name, which resolves. */
     private static final String BUILD = "buildah build --pull-never --layers --force-rm --format docker --identity-label=false"
-            + " --security-opt seccomp=unconfined --file " + BuildahScript.DOCUMENTS + "/Dockerfile --ignorefile "
+            + " --security-opt seccomp=unconfined --ulimit nofile=$(ulimit -Hn) --uts host"
+            + " --file " + BuildahScript.DOCUMENTS + "/Dockerfile --ignorefile "
             + BuildahScript.DOCUMENTS + "/ignore --build-context " + BuildahScript.DOCUMENTS_CONTEXT + "="
             + BuildahScript.DOCUMENTS + " \"$@\"";
 
@@ -71,7 +72,12 @@ record DockerTarget(BuildApi.Dockerfile order, Dockerfile file, StepVariables va
     }
 
     private static BuildFailure refusal(BuildApi.Dockerfile order, String why) {
-        return new BuildFailure("the Dockerfile of " + order.name() + ": " + why);
+        return new BuildFailure(nameOf(order) + ": " + why);
+    }
+
+    /** For people. */
+    static String nameOf(BuildApi.Dockerfile order) {
+        return order.file().replace(".lazuli.", "") + (order.stage().isEmpty() ? "" : " (stage " + order.stage() + ")");
     }
 
     /** Writes the script's files, and returns the call that builds it. */

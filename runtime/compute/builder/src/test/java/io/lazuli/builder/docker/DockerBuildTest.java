@@ -92,7 +92,7 @@ class DockerBuildTest {
                 "$WHO" \\$WHO
                 EOF
                 RUN <<EOF
-                mkdir /data
+                grep -q $(hostname) /etc/hosts && [ $(ulimit -n) -gt 1024 ] && mkdir /data
                 chown app /data
                 EOF
                 RUN <<EOF

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * What runc is told, as JSON of the OCI runtime specification. Pure.
  *
  * @param subordinateIds without them the container has only root, because runc needs that id
- * @param buildsImages it may then mount within its namespaces. It gets no cgroup namespace, in which it could mount its own group
- *     and lift its limits
+ * @param buildsImages it may then mount within its namespaces. It gets no cgroup namespace, in which it could mount its own
+ *     group and lift its limits
  */
 record RuntimeConfig(ImageLaunch launch, ImageUser user, boolean subordinateIds, boolean buildsImages) {
 
