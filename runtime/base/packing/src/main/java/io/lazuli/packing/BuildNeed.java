@@ -2,9 +2,9 @@ package io.lazuli.packing;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import io.lazuli.packing.recipe.Recipes;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Whether a folder is built although nobody has asked for it. A folder that deploys as it is never is. */
@@ -17,13 +17,16 @@ public enum BuildNeed {
     /** Its {@code service.conf} has a build command, or it would be refused for lacking libraries or a build. */
     REQUIRED;
 
-    static BuildNeed of(Item.Folder top) throws IOException {
+    /** Of a {@code service.conf}. */
+    public static final String COMMAND_KEY = "build";
+
+    static BuildNeed of(Item.Folder top, Predicate<Tree> hasRecipe) throws IOException {
         boolean possible = false;
         try {
             Tree outline = Selection.of(top, FolderFingerprints::isOutsideLibraries).tree();
-            possible = outline.isFile(SourceFolder.DOCKERFILE) || Recipes.recognizes(outline);
+            possible = outline.isFile(SourceFolder.DOCKERFILE) || hasRecipe.test(outline);
             // The links of pnpm lead into the folders that the outline skips.
-            if (Recipes.configuredCommand(outline).isPresent()
+            if (ServiceConfText.ofSource(outline).containsKey(COMMAND_KEY)
                     || (possible && lacksBuild(outline) && lacksBuild(Selection.of(top, any -> true).tree()))) {
                 return REQUIRED;
             }

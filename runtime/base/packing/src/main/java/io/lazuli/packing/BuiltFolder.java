@@ -21,7 +21,7 @@ public final class BuiltFolder {
     /** The second has only a link to the machine's Python, which node-gyp leaves behind. */
     private static final Set<String> LEFT_OUT = Set.of(".git", "node_gyp_bins");
     /** A service.conf with no other keys leaves the roles to the other files. */
-    private static final Set<String> KEYS_OF_DEPLOY = Set.of("build", "name");
+    private static final Set<String> KEYS_OF_DEPLOY = Set.of(BuildNeed.COMMAND_KEY, "name");
 
     private final Tree tree = new Tree();
     private final BuildOutput output;

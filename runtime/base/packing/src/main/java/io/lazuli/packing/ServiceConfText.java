@@ -15,6 +15,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.parser.ConfigDocumentFactory;
 import io.lazuli.kernel.config.ConfigFile;
 import java.io.File;
+import java.io.IOException;
 import java.net.URL;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,6 +43,16 @@ public final class ServiceConfText {
             throw new PackingException(e.getMessage());
         }
         return roles;
+    }
+
+    /** It is empty for a folder that has no such file. */
+    public static ConfigObject ofSource(Tree tree) throws IOException, PackingException {
+        String path = RoleFinder.SERVICE_CONFS.stream().filter(tree::isFile).findFirst().orElse(RoleFinder.SERVICE_CONF);
+        try {
+            return parse(tree.text(path).orElse(""), path);
+        } catch (ConfigException e) {
+            throw new PackingException(e.getMessage());
+        }
     }
 
     /** Sets a key at the top of a valid text. The value is in HOCON. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
@@ -99,8 +100,8 @@ public final class SourceFolder implements Closeable {
         }
     }
 
-    public BuildNeed need() throws IOException {
-        return BuildNeed.of(top);
+    public BuildNeed need(Predicate<Tree> hasRecipe) throws IOException {
+        return BuildNeed.of(top, hasRecipe);
     }
 
     /** The top and the folders on the way to a {@code service.conf} or a Dockerfile, whatever Git ignores. */

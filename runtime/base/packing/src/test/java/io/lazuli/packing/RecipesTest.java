@@ -76,8 +76,8 @@ class RecipesTest {
     @Test
     void anyTextIsAVersionOrIsRefusedByItsFile() throws Exception {
         Random random = Folders.seeded();
-        List<String> parts =
-                List.of("3", "11", "0", "007", "99999999999", ".", ".", "*", "x", ">=", "<", "~=", "^", "!=", ",", " ", "||", "-", "é");
+        List<String> parts = List.of("3", "11", "0", "007", "99999999999", ".", ".", "*", "x",
+                ">=", "<", "~=", "^", "!=", ",", " ", "||", "-", "é");
         for (int round = 0; round < 300; round++) {
             String text = random.ints(random.nextInt(9), 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());
             String file = random.nextBoolean() ? "package.json={\"engines\": {\"node\": \"" + text + "\"}}"
@@ -94,7 +94,8 @@ class RecipesTest {
     @Test
     void versionsAreReadFromWhatToolsPrint() {
         assertEquals(List.of("8.0"), Language.JAVA.versionsIn("Picked up JAVA_TOOL_OPTIONS: -Xss1m\njavac 1.8.0_392\n"));
-        assertEquals(List.of("10.0.401", "8.0.9"), Language.DOTNET.versionsIn("10.0.401 [/sdk]\nMicrosoft.NETCore.App 8.0.9 [/]"));
+        assertEquals(List.of("10.0.401", "8.0.9"),
+                Language.DOTNET.versionsIn("10.0.401 [/sdk]\nMicrosoft.NETCore.App 8.0.9 [/]"));
         assertEquals(List.of(), Language.NODE.versionsIn("sh: 1: node: not found"));
     }
 
@@ -136,7 +137,8 @@ class RecipesTest {
     void ofASiteOnlyTheOutputIsPacked() throws Exception {
         Packed site = build("mkdir dist; touch dist/index.html dist/.env \"dist/it's\" dist/Procfile", "index.html=", "key.pem=");
 
-        assertEquals(List.of("service.conf", "site/", "site/Procfile", "site/index.html", "site/it's"), Folders.names(site.file()));
+        assertEquals(List.of("service.conf", "site/", "site/Procfile", "site/index.html", "site/it's"),
+                Folders.names(site.file()));
     }
 
     @ParameterizedTest
@@ -165,7 +167,8 @@ class RecipesTest {
         Path war = Folders.zip(directory, false, "", "WEB-INF/web.xml=");
         Path library = Folders.zip(directory, false, "", "A.class=");
 
-        Packed packed = build("cp " + war + " web/target/a.war; cp " + library + " core/target/b.jar", "web/target", "core/target");
+        Packed packed = build("cp " + war + " web/target/a.war; cp " + library + " core/target/b.jar",
+                "web/target", "core/target");
 
         assertEquals(-1, Files.mismatch(war, packed.file()));
     }
@@ -192,8 +195,10 @@ class RecipesTest {
     }
 
     private Packed run(BuildPlan plan) throws Exception {
-        ProcessBuilder script = new ProcessBuilder("sh", "-c", plan.script()).directory(folder.toFile()).redirectErrorStream(true);
-        Stream.of("HOME", "TMPDIR", BuildPlan.CACHE_VARIABLE).forEach(name -> script.environment().put(name, directory.toString()));
+        ProcessBuilder script =
+                new ProcessBuilder("sh", "-c", plan.script()).directory(folder.toFile()).redirectErrorStream(true);
+        Stream.of("HOME", "TMPDIR", BuildPlan.CACHE_VARIABLE)
+                .forEach(name -> script.environment().put(name, directory.toString()));
         Process process = script.start();
         String log = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), log);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.packing.recipe.Recipes;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
 import java.nio.charset.StandardCharsets;
@@ -180,6 +181,6 @@ class SourceFolderTest {
             NONE     | notes.txt=
             """)
     void onlyAFolderThatWouldBeRefusedNeedsABuild(BuildNeed need, String items) throws Exception {
-        assertEquals(need, open(Folders.write(temp, items.split(";"))).need());
+        assertEquals(need, open(Folders.write(temp, items.split(";"))).need(Recipes::recognizes));
     }
 }

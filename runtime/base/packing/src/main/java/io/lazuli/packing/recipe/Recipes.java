@@ -1,10 +1,11 @@
 package io.lazuli.packing.recipe;
 
-import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigObject;
+import io.lazuli.packing.BuildNeed;
 import io.lazuli.packing.BuildOutput;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.ServiceConfText;
+import io.lazuli.packing.SourceFolder;
 import io.lazuli.packing.Tree;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,11 +20,13 @@ import java.util.stream.Stream;
 /** Chooses the recipes of a source that is not built by a Dockerfile. The command line and the nodes decide alike. */
 public final class Recipes {
 
-    private static final String BUILD_KEY = "build";
-    private static final List<String> SERVICE_CONFS = List.of("META-INF/lazuli/service.conf", "service.conf");
     private static final Pattern NODE_COMMAND = Pattern.compile("\\b(node|npm|npx|pnpm|yarn)\\b");
 
     private Recipes() {}
+
+    public static BuildNeed needOf(SourceFolder folder) throws IOException {
+        return folder.need(Recipes::recognizes);
+    }
 
     /** Whether it has the files of a language with a recipe. It reads only names. */
     public static boolean recognizes(Tree tree) {
@@ -34,11 +37,11 @@ public final class Recipes {
 
     /** The key {@code build} of its {@code service.conf}. */
     public static Optional<String> configuredCommand(Tree tree) throws IOException, PackingException {
-        ConfigObject conf = serviceConf(tree);
-        if (!conf.containsKey(BUILD_KEY)) {
+        ConfigObject conf = ServiceConfText.ofSource(tree);
+        if (!conf.containsKey(BuildNeed.COMMAND_KEY)) {
             return Optional.empty();
         }
-        if (conf.get(BUILD_KEY).unwrapped() instanceof String command && !command.isBlank()) {
+        if (conf.get(BuildNeed.COMMAND_KEY).unwrapped() instanceof String command && !command.isBlank()) {
             return Optional.of(command);
         }
         throw new PackingException("service.conf: 'build' must be one command in quotation marks, as in: build = \"make\"");
@@ -51,7 +54,7 @@ public final class Recipes {
     public static BuildPlan plan(Tree tree, Optional<String> given) throws IOException, PackingException {
         SourceFiles source = new SourceFiles(tree);
         String command = given.isPresent() ? given.get() : configuredCommand(tree).orElse("");
-        boolean declared = !source.procfile().isBlank() || serviceConf(tree).containsKey("roles");
+        boolean declared = !source.procfile().isBlank() || ServiceConfText.ofSource(tree).containsKey("roles");
         List<Recipe> recipes = recipes(source, source.procfile() + "\n" + command);
         Optional<ToolchainNeed> other = OtherLanguages.need(source);
         Optional<Recipe> leading = recipes.stream().min(Comparator.comparing(Recipe::start));
@@ -105,14 +108,5 @@ public final class Recipes {
             }
         }
         return recipes;
-    }
-
-    private static ConfigObject serviceConf(Tree tree) throws IOException, PackingException {
-        String path = SERVICE_CONFS.stream().filter(tree::isFile).findFirst().orElse(SERVICE_CONFS.getLast());
-        try {
-            return ServiceConfText.parse(tree.text(path).orElse(""), path);
-        } catch (ConfigException e) {
-            throw new PackingException(e.getMessage());
-        }
     }
 }

@@ -15,6 +15,7 @@ import io.lazuli.packing.PackingException;
 import io.lazuli.packing.ProcfileRules;
 import io.lazuli.packing.RoleFinder;
 import io.lazuli.packing.SourceFolder;
+import io.lazuli.packing.recipe.Recipes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -89,7 +90,7 @@ final class Application implements AutoCloseable {
         BuildConfig remembered = target.map(known -> remembered(source, known.name())).orElse(BuildConfig.NONE);
         rules = flags.rules(remembered);
         BuildNeed need = flags.declinesBuild() ? BuildNeed.NONE
-                : flags.asksForBuild() || remembered.build() ? BuildNeed.REQUIRED : source.need();
+                : flags.asksForBuild() || remembered.build() ? BuildNeed.REQUIRED : Recipes.needOf(source);
         if (need == BuildNeed.REQUIRED && (remembered.build() || cloud.isSupported())) {
             planBuild(source, target.orElseGet(() -> LocalPackage.defaultName(Path.of(label()))), remembered);
         } else {
@@ -104,7 +105,8 @@ final class Application implements AutoCloseable {
             return cloud.remembered(deployment);
         } catch (CliException unreachable) {
             if (flags.declinesBuild()
-                    || (!flags.asksForBuild() && LocalPackage.packing(label(), source::need) != BuildNeed.REQUIRED)) {
+                    || (!flags.asksForBuild()
+                            && LocalPackage.packing(label(), () -> Recipes.needOf(source)) != BuildNeed.REQUIRED)) {
                 pack().close();
             }
             throw unreachable;

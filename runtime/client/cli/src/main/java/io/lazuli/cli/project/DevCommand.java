@@ -14,6 +14,7 @@ import io.lazuli.packing.BuildNeed;
 import io.lazuli.packing.Packer;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.SourceFolder;
+import io.lazuli.packing.recipe.Recipes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -137,7 +138,7 @@ public final class DevCommand extends CloudCommand {
     private FolderWatch watch() {
         try {
             boolean built = buildFlags.asksForBuild()
-                    || (!buildFlags.declinesBuild() && SourceFolder.of(project, Map.of()).need() == BuildNeed.REQUIRED);
+                    || (!buildFlags.declinesBuild() && Recipes.needOf(SourceFolder.of(project, Map.of())) == BuildNeed.REQUIRED);
             if (!built) {
                 Packer.checkRoles(project);
             }
