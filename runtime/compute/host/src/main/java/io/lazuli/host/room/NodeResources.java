@@ -127,7 +127,7 @@ public final class NodeResources {
         String why = refusal instanceof AccessDeniedException ? "the node may not write " + refusal.getMessage()
                 : refusal instanceof NoSuchFileException ? refusal.getMessage() + " is missing" : refusal.getMessage();
         if (!why.equals(logged.put(controller, why))) {
-            LOG.warn("For roles with 'resources' on this node, {}: {}", consequence(controller), why);
+            LOG.warn("For builds and roles with 'resources' on this node, {}: {}", consequence(controller), why);
         }
         return why;
     }
