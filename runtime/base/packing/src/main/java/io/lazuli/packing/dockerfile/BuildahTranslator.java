@@ -82,6 +82,9 @@ final class BuildahTranslator {
 
     private void translate(Instruction step) throws PackingException, IOException {
         track(step);
+        if (!scope.hasValidDirectory()) {
+            throw step.refusal("the working directory is too long for Linux");
+        }
         switch (step.keyword()) {
             case "VOLUME" -> { }
             case "RUN" -> run(step);

@@ -10,6 +10,8 @@ import java.util.TreeSet;
 /** What the steps of a stage have set so far. */
 final class StageScope {
 
+    private static final int MAX_PATH_CHARS = 4096;
+
     final Map<String, String> variables = new HashMap<>();
     /** The names of those that come from {@code ARG}. A stage passes them on to the stages that are built on it. */
     final Set<String> arguments = new TreeSet<>();
@@ -48,6 +50,10 @@ final class StageScope {
 
     void enter(String path) {
         directory = absolute(path);
+    }
+
+    boolean hasValidDirectory() {
+        return directory.length() < MAX_PATH_CHARS;
     }
 
     String absolute(String path) {

@@ -70,7 +70,8 @@ class DockerfileTest {
 
     @Test
     void pathsFollowTheVariablesAndTheDirectoryOfTheirStage() throws Exception {
-        String text = "FROM a AS b\nENV D one\nARG D=two\nWORKDIR $D\nVOLUME [\"$HOME/\"]\nFROM b\nRUN --mount=type=cache,dst=x y";
+        String text =
+                "FROM a AS b\nENV D one\nARG D=two\nWORKDIR $D\nVOLUME [\"$HOME/\"]\nFROM b\nRUN --mount=type=cache,dst=x y";
         assertEquals("RUN --mount=type=cache,target=/srv/one/x y", lastLine(text));
         assertEquals(Set.of("/old", "/home/app"), script(text).volumes());
     }
@@ -90,6 +91,7 @@ class DockerfileTest {
                 Map.entry("FROM a\nCOPY --parents b c", "buildah 1.40"), Map.entry("FROM a\nRUN --mount=type=ssh b", "SSH"),
                 Map.entry("FROM a\nRUN --security=insecure b", "further rights"),
                 Map.entry("FROM a\nCOPY <<../b c\n../b", "write COPY"),
+                Map.entry("FROM a" + "\nWORKDIR folder".repeat(999), "too long"),
                 Map.entry("FROM a\nRUN --mount=type=secret,id=a-b,required c", "--build-secret A_B="),
                 Map.entry("ARG A=a\n" + "ARG A=$A$A\n".repeat(40), "4 MiB"), Map.entry("FROM " + "${A:-".repeat(9_999), "$NAME"))
                 .forEach((text, part) -> {

@@ -19,7 +19,7 @@ final class StepVariables {
     private static final Map<String, ToolFile> FILES = Map.of(
             "LAZULI_NPMRC", new ToolFile("/dev/shm/npmrc", "NPM_CONFIG_GLOBALCONFIG", ""),
             "LAZULI_MAVEN_SETTINGS", new ToolFile("/dev/shm/settings.xml", "MAVEN_ARGS", "--global-settings "),
-            "LAZULI_NUGET_CONFIG", new ToolFile("/dev/shm/nuget.config", "RestoreConfigFile", ""),
+            "LAZULI_NUGET_CONFIG", new ToolFile("/dev/shm/nuget.config", "NUGET_MIRROR_CONFIG", ""),
             APT_SETTINGS, new ToolFile("/dev/shm/apt.conf", "APT_CONFIG", ""));
 
     final Map<String, String> environment = new TreeMap<>();
