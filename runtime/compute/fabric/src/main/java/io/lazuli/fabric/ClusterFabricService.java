@@ -416,7 +416,8 @@ final class ClusterFabricService implements FabricService {
                         deadline, ControllerReply.Located.class, replyTo -> new Controller.Locate(instance, replyTo))
                         .thenApply(located -> new InstanceLocation(located.agent().path().address(), state.tenure(),
                                 state.desiredCopies().stream()
-                                        .filter(copy -> copy.spec().key().equals(instance) && copy.use() != DesiredCopy.Use.STAGED)
+                                        .filter(copy -> copy.spec().key().equals(instance))
+                                        .filter(copy -> copy.use() != DesiredCopy.Use.STAGED)
                                         .map(copy -> copy.spec().generation()).toList()))));
     }
 
