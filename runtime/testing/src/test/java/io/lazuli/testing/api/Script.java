@@ -1,5 +1,6 @@
 package io.lazuli.testing.api;
 
+import io.lazuli.fabric.api.BuildChange;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +58,7 @@ final class Script {
         return taken;
     }
 
-    /** The same in every run: sets and maps are sorted, and a file is its size. */
+    /** The same in every run: sets and maps are sorted, and a file is its size. An empty change of builds is left out. */
     private static String text(Object value) {
         return switch (value) {
             case null -> "null";
@@ -69,7 +70,8 @@ final class Script {
             case List<?> list -> list.stream().map(Script::text).toList().toString();
             case Map<?, ?> map -> text(map.entrySet());
             case Map.Entry<?, ?> entry -> entry.getKey() + "=" + text(entry.getValue());
-            case Record record -> Stream.of(record.getClass().getRecordComponents()).map(part -> text(valueOf(part, record)))
+            case Record record -> Stream.of(record.getClass().getRecordComponents()).map(part -> valueOf(part, record))
+                    .filter(part -> !BuildChange.NONE.equals(part)).map(Script::text)
                     .collect(Collectors.joining(", ", "(", ")"));
             default -> value.toString();
         };
