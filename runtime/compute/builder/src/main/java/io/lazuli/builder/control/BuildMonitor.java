@@ -1,6 +1,7 @@
 package io.lazuli.builder.control;
 
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.Blocking;
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,16 +34,22 @@ final class BuildMonitor {
     private final BuildCatalog catalog;
     private final Supplier<CompletionStage<Set<String>>> wake;
     private final Function<String, CompletionStage<FabricService.NameState>> names;
+    private final Function<String, CompletionStage<Optional<Tenancy>>> tenancies;
     private final long maxWaitMillis;
     /** A build in another state is another key. */
     private final Map<BuildRecord, Observation> observations = new HashMap<>();
 
-    /** @param wake as {@link BuildRunners#wake} */
+    /**
+     * @param wake as {@link BuildRunners#wake}
+     * @param tenancies by the names of projects
+     */
     BuildMonitor(BuildCatalog catalog, Supplier<CompletionStage<Set<String>>> wake,
-            Function<String, CompletionStage<FabricService.NameState>> names, long maxWaitMillis) {
+            Function<String, CompletionStage<FabricService.NameState>> names,
+            Function<String, CompletionStage<Optional<Tenancy>>> tenancies, long maxWaitMillis) {
         this.catalog = catalog;
         this.wake = wake;
         this.names = names;
+        this.tenancies = tenancies;
         this.maxWaitMillis = maxWaitMillis;
     }
 
@@ -54,6 +62,7 @@ final class BuildMonitor {
         }
         Set<String> awake = Blocking.await(wake.get());
         unfinished.forEach(build -> check(build, awake, nowNanos));
+        unfinished.stream().collect(Collectors.groupingBy(BuildRecord::project)).forEach(this::checkIsolation);
         unfinished.forEach(build -> obsolescence(build, Blocking.await(names.apply(build.deployment())))
                 .ifPresent(reason -> end(build, BuildState.STOPPED, reason)));
     }
@@ -73,6 +82,17 @@ final class BuildMonitor {
                 && nowNanos - last.sinceNanos() >= TimeUnit.MILLISECONDS.toNanos(maxWaitMillis)) {
             end(build, BuildState.FAILED, (nodes.isEmpty() ? "its source has not come" : "no node has taken it")
                     + " within lazuli.builds.max-wait; deploy again");
+        }
+    }
+
+    /** A build must not go on outside of a sandbox or a network that its project has got meanwhile. */
+    private void checkIsolation(String project, List<BuildRecord> builds) {
+        Optional<Tenancy> tenancy = Blocking.await(tenancies.apply(project));
+        for (BuildRecord build : builds) {
+            BuildRecord.Baseline before = build.origin().baseline();
+            if (tenancy.filter(now -> now.sandbox() != before.sandbox() || now.network() != before.network()).isPresent()) {
+                end(build, BuildState.STOPPED, "the sandbox or the network of its project was turned on or off; deploy again");
+            }
         }
     }
 

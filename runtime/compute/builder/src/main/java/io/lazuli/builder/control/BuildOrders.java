@@ -40,7 +40,7 @@ record BuildOrders(BuildCatalog catalog, FabricService fabric, StoredProjects pr
         }
         String id = UUID.randomUUID().toString();
         BuildRecord.Baseline baseline = new BuildRecord.Baseline(inputs.tenure().number(), inputs.revision(),
-                Blocking.await(fabric.nameState(name)).createdAtMillis().orElse(0L));
+                Blocking.await(fabric.nameState(name)).createdAtMillis().orElse(0L), project.sandbox(), project.network());
         BuildRecord.Origin origin = new BuildRecord.Origin(id, project.name(), name, call.caller().principal(),
                 order.requestId().isEmpty() ? id : order.requestId(), order.commit(), clock.epochMillis(),
                 maxRunning(project.quotas()), payer(name, inputs, project).toString(), baseline);

@@ -23,11 +23,11 @@ record BuildRecord(Origin origin, int number, BuildState state, String reason, S
             long createdAtMillis, int maxRunning, String payer, Baseline baseline) {}
 
     /**
-     * The deployment's name at the start.
+     * The deployment's name and the isolation of its project at the start.
      *
      * @param deployedAtMillis when its deployment was created; 0 if it had none
      */
-    record Baseline(long tenure, long revision, long deployedAtMillis) {}
+    record Baseline(long tenure, long revision, long deployedAtMillis, boolean sandbox, boolean network) {}
 
     static BuildRecord uploading(Origin origin, int number) {
         return new BuildRecord(origin, number, BuildState.UPLOADING, "", "", List.of(), "", 0, 0);

@@ -8,6 +8,7 @@ import io.lazuli.builder.work.BuildExecutor;
 import io.lazuli.builder.work.BuildLimits;
 import io.lazuli.fabric.api.BuildResults;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.fabric.service.LocalAgent;
 import io.lazuli.host.NodeAgentProtocol;
@@ -106,7 +107,9 @@ public final class BuildService implements Service {
             node.provide(Departure.class, retention);
             node.repeat(new Periodic.OnLeader("build-retention", BuildRetention.INTERVAL, FormatLevel.BUILDS,
                     () -> retention.expire(node.clock().settledMillis() - settings.keepMillis())));
-            BuildMonitor monitor = new BuildMonitor(catalog, runners::wake, fabric::nameState, settings.maxWaitMillis());
+            BuildMonitor monitor = new BuildMonitor(catalog, runners::wake, fabric::nameState,
+                    project -> projects.read().thenApply(table -> table.find(project).map(ProjectEntry::tenancy)),
+                    settings.maxWaitMillis());
             node.repeat(new Periodic.OnLeader("build-monitor", BuildMonitor.INTERVAL, FormatLevel.BUILDS,
                     () -> monitor.run(node.machineClock().nanos()), monitor::resign));
             BuildHealth health = new BuildHealth(catalog, fabric::nameState, node.clock());

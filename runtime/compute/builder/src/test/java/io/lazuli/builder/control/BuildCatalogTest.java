@@ -111,7 +111,8 @@ class BuildCatalogTest {
     void theStoredFormsStayAsTheyWereReleased() {
         Map.of(BuildRecord.class, """
                 {"origin":{"id":"i","project":"p","deployment":"d","principal":"admin","requestId":"r","commit":"c",
-                "createdAtMillis":1,"maxRunning":2,"payer":"account/p","baseline":{"tenure":3,"revision":4,"deployedAtMillis":5}},
+                "createdAtMillis":1,"maxRunning":2,"payer":"account/p",
+                "baseline":{"tenure":3,"revision":4,"deployedAtMillis":5,"sandbox":true,"network":false}},
                 "number":6,"state":"LOST","reason":"why","recipe":"make","candidates":["n"],"node":"n","startedAtMillis":7,
                 "endedAtMillis":8}""", BuildSpec.class, """
                 {"command":"make","targets":[{"name":"web","context":".","file":"f","stage":"s","args":{"A":"1"}}],

@@ -3,6 +3,7 @@ package io.lazuli.builder.control;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.host.Tenancy;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -21,12 +22,28 @@ class BuildMonitorTest {
 
     private final CatalogFixture cloud = new CatalogFixture();
     private final Map<String, FabricService.NameState> changed = new HashMap<>();
+    private final Map<String, Tenancy> tenancies = new HashMap<>();
     private final BuildMonitor monitor = new BuildMonitor(cloud.catalog(), () -> CompletableFuture.completedStage(Set.of("up")),
-            this::nameState, CatalogFixture.SETTINGS.maxWaitMillis());
+            this::nameState, project -> CompletableFuture.completedStage(Optional.ofNullable(tenancies.get(project))),
+            CatalogFixture.SETTINGS.maxWaitMillis());
 
     private CompletionStage<FabricService.NameState> nameState(String name) {
         return CompletableFuture.completedStage(changed.getOrDefault(name,
                 new FabricService.NameState(1, Optional.of("red"), Optional.of(CatalogFixture.DEPLOYED_AT_MILLIS))));
+    }
+
+    @Test
+    void aBuildStopsWhenItsProjectGetsASandboxOrANetwork() {
+        for (Tenancy stricter : List.of(new Tenancy("red", "", true, false), new Tenancy("red", "", false, true))) {
+            tenancies.put("red", new Tenancy("red", "", false, false));
+            BuildRecord build = cloud.run("red", "a", "up");
+            monitor.run(0);
+            assertEquals(build, cloud.now(build));
+
+            tenancies.put("red", stricter);
+            monitor.run(1);
+            assertEquals(BuildState.STOPPED, cloud.now(build).state());
+        }
     }
 
     @Test

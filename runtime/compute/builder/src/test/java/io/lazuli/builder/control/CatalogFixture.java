@@ -35,7 +35,7 @@ final class CatalogFixture {
     BuildRecord.Origin origin(String project, String name, String principal, String requestId) {
         clock.advanceMillis(1);
         return new BuildRecord.Origin(UUID.randomUUID().toString(), project, name, principal, requestId, "", clock.epochMillis(),
-                SETTINGS.maxPerProject(), "deployment/" + name, new BuildRecord.Baseline(0, 0, DEPLOYED_AT_MILLIS));
+                SETTINGS.maxPerProject(), "deployment/" + name, new BuildRecord.Baseline(0, 0, DEPLOYED_AT_MILLIS, false, false));
     }
 
     BuildRecord start(String project, String name) {
