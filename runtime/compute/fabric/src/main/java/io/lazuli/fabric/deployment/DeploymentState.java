@@ -326,6 +326,11 @@ public record DeploymentState(
                 versions, disposal, nowStopped, missingSettings, tenure, other, builds);
     }
 
+    /** Whether nothing has happened since its creation, except that it has got its {@link BuildLedger}. */
+    public boolean hasJustBeenCreated() {
+        return revision == deployedRevision + (builds.isPresent() ? 1 : 0);
+    }
+
     /** Whether all that has happened since is one note on how the first version has started. */
     public boolean hasOnlyNotedFirstStartSince(DeploymentState earlier) {
         return versions.unjudgedFirst()

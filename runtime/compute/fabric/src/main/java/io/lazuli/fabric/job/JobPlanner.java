@@ -142,7 +142,7 @@ final class JobPlanner {
     private ScheduleCursor followSchedule(RoleSpec job) {
         JobOptions options = job.options().job();
         ScheduleCursor cursor = state.cursors().get(job.name());
-        if (cursor == null && view.deployment().revision() == view.generation()) {
+        if (cursor == null && view.deployment().hasJustBeenCreated()) {
             // The controller may hear of a new deployment only after its first time has come.
             cursor = ScheduleCursor.at(options, view.deployment().createdAtMillis());
         }

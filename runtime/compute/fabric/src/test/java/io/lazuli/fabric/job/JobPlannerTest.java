@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.fabric.api.BuildOrigin;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.ImageSamples;
 import io.lazuli.fabric.api.Overrides;
@@ -11,6 +12,7 @@ import io.lazuli.fabric.api.Readiness;
 import io.lazuli.fabric.api.Samples;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.Work;
+import io.lazuli.fabric.deployment.BuildLedger;
 import io.lazuli.fabric.deployment.DeploymentEvent;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
@@ -53,6 +55,15 @@ class JobPlannerTest {
     private JobCoordinatorState state = JobCoordinatorState.EMPTY;
     private JobView view;
     private long nowMillis = 1_000;
+
+    @Test
+    void aBuiltDeploymentThatIsHeardOfLateKeepsItsFirstScheduledTime() {
+        deploy("@hourly", 0, false);
+        DeploymentEvent built = new DeploymentEvent.BuildsChanged(BuildLedger.of(view.deployment()), new BuildOrigin(1, ""));
+        view = new JobView(view.deployment().apply(built), view.cloud());
+        after(HOUR_MILLIS);
+        assertStates(State.RUNNING);
+    }
 
     @Test
     void aMigrationWaitsForItsRoundAndForItsDependencies() {
