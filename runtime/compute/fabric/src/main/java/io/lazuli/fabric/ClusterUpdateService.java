@@ -418,7 +418,7 @@ final class ClusterUpdateService implements UpdateService {
         }
         List<String> paused = RoleValues.pausedRules(state.name(), checked.spec(), change);
         List<String> idle = cause == Cause.SET && change.unset().isEmpty() && !change.reset() ? List.of()
-                : ProcfileCounts.warnings(state.name(), checked.spec());
+                : ProcfileCounts.warnings(state.name(), state.current().spec(), checked.spec());
         Optional<VersionSpec> running = state.phase() == Phase.ACTIVE ? Optional.of(state.current().spec()) : Optional.empty();
         return cause == Cause.ROLLBACK ? CompletableFuture.completedStage(paused)
                 : actors.preflight().check(checked.spec(), running, () -> actors.hasSandbox(state))
