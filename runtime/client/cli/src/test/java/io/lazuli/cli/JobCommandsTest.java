@@ -84,6 +84,22 @@ class JobCommandsTest {
         assertTrue(err.toString(StandardCharsets.UTF_8).contains("shop/report/2"));
     }
 
+    @Test
+    void aNodeIsNotDrainedWhileItHasABuild() {
+        admin.answers("GET /instances", 200, "{}").answers("POST /nodes/node-3/drain", 202, "{}");
+        assertEquals(0, lazuli("node", "drain", "node-3", "--timeout", "0"));
+        String builds = """
+                {"builds":[{"node":"node-1"},
+                {"deployment":"shop","project":"red","number":4,"node":"node-3","endedAtMillis":END}]}""";
+
+        admin.answers("GET /builds", 200, builds.replace("END", "null"));
+        assertEquals(1, lazuli("node", "drain", "node-3", "--timeout", "0"));
+        assertTrue(err.toString(StandardCharsets.UTF_8).contains("'lazuli builds stop shop 4 --project red'"));
+
+        admin.answers("GET /builds", 200, builds.replace("END", "9"));
+        assertEquals(0, lazuli("node", "drain", "node-3", "--timeout", "0"));
+    }
+
     private void page(String path, String run, String text) {
         admin.answers("GET " + RUNS + path, 200, report(run + ",\"log\":{\"nextOffset\":90,\"text\":\"" + text + "\"}"));
     }

@@ -127,8 +127,9 @@ class BuildControlTest {
         BuildApi.Build before = send(red, start(red, "early", "until [ -e '" + signal + "' ]; do sleep 0.1; done"));
         Await.until("it runs", () -> read(red, before).node() != null);
         cloud.growTo(2);
-        cloud.command("node", "drain", "node-1");
+        assertNotEquals(0, cloud.run("node", "drain", "node-1", "--timeout", "0").status());
         Files.createFile(signal);
+        cloud.command("node", "drain", "node-1");
         assertTrue(ended(red, before).hasSucceeded());
         BuildApi.Build remote = hanging("early");
         assertEquals("node-2", remote.node());

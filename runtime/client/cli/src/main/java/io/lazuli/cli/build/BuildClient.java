@@ -6,8 +6,10 @@ import io.lazuli.api.build.BuildApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.local.Interruption;
+import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
+import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -45,6 +47,33 @@ public final class BuildClient {
             return build;
         } finally {
             stop();
+        }
+    }
+
+    /** For a drained node, which takes no new builds. */
+    public void awaitBuildsOn(String node, long deadlineNanos) {
+        for (Optional<BuildApi.Build> left = runningOn(node); left.isPresent(); left = runningOn(node)) {
+            BuildApi.Build build = left.get();
+            String name = "build " + build.number() + " of " + build.deployment();
+            if (System.nanoTime() - deadlineNanos > 0) {
+                throw new CliException(node + " still runs " + name + ", which cannot move; wait for it, or end it with 'lazuli "
+                        + "builds stop " + build.deployment() + " " + build.number() + " --project " + build.project() + "'");
+            }
+            console.progress("waiting for " + name);
+            Processes.pause();
+        }
+    }
+
+    /** A cloud of an earlier version has no builds. */
+    private Optional<BuildApi.Build> runningOn(String node) {
+        try {
+            return patiently(() -> admin.call(BuildApi.LIST_ALL)).builds().stream()
+                    .filter(build -> !build.hasEnded() && node.equals(build.node())).findFirst();
+        } catch (AdminException e) {
+            if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
         }
     }
 

@@ -4,6 +4,7 @@ import io.lazuli.api.cluster.NodeApi;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.DeploymentApi.ListInstances;
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.build.BuildClient;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.database.DatabaseClient;
 import io.lazuli.cli.job.JobClient;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Drains a node and waits until it has no instance, no volume, no job and no primary of a database that could move. */
+/** Drains a node and waits until it has no instance, no volume, no job, no build and no primary that could move. */
 @Command(name = "drain", description = {
     "Moves the role instances of a node to others, without failing a request. Its /ready answers 503.",
     "Databases switch over to other nodes, which ends their sessions.",
@@ -64,6 +65,7 @@ public final class DrainNodeCommand extends CloudCommand {
         }
         new DatabaseClient(admin, console).awaitNoPrimaryOn(name, deadlineNanos);
         new JobClient(admin, console).awaitRunsOn(name, deadlineNanos);
+        new BuildClient(admin, console).awaitBuildsOn(name, deadlineNanos);
         // An instance or a run may have made a volume meanwhile.
         volumes.await(deadlineNanos);
     }
