@@ -14,8 +14,9 @@ final class BuildahLog implements Consumer<String> {
 
     /** A step's own output may lack its last line break. */
     private static final Pattern STEP_IMAGE = Pattern.compile("--> ([0-9a-f]{11,64})$");
-    private static final Pattern NOISE =
-            Pattern.compile("(\\[[0-9/]+] )?COMMIT localhost/\\S+|Successfully tagged localhost/\\S+|[0-9a-f]{64}");
+    /** The warning is wrong for all but the first name of an ARG. */
+    private static final Pattern NOISE = Pattern.compile("\\[Warning] one or more build args were not consumed.*|"
+            + "(\\[[0-9/]+] )?COMMIT localhost/\\S+|Successfully tagged localhost/\\S+|[0-9a-f]{64}");
     private static final Pattern CACHE_HIT = Pattern.compile("(?<=^--> Using cache) [0-9a-f]{64}");
     private static final int MAX_STEPS = 2_000;
 

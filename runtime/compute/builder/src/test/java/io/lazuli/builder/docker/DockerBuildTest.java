@@ -193,6 +193,7 @@ class DockerBuildTest {
         String all = node.filesOf(image) + node.log()
                 + new String(node.images.blobs.get(node.images.sent.getFirst().digest()), StandardCharsets.UTF_8);
         assertHas(all, "diff_ids");
+        assertFalse(all.contains("not consumed"), all);
         assertFalse(all.contains("hidden-"), all);
         assertEquals("", inCache("-type", "f", "-exec", "grep", "-l", "hidden-token", "{}", ";"));
     }
