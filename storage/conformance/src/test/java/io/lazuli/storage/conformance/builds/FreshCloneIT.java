@@ -10,6 +10,7 @@ import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,8 +41,9 @@ class FreshCloneIT {
 
     @AutoClose
     private static SealedMachine machine;
-    @AutoClose("destroy")
-    private static Process mirror;
+    /** The mirror ends with its input. */
+    @AutoClose
+    private static OutputStream mirrorInput;
     private static String searchPath;
 
     @RegisterExtension
@@ -57,8 +59,9 @@ class FreshCloneIT {
         String home = machine.home().toString();
         assertEquals(0, new ProcessBuilder("cp", "-r", "src/test/resources/builds", "src/test/resources/images", home)
                 .start().waitFor());
-        mirror = new ProcessBuilder("/usr/bin/python3", home + "/builds/mirror.py", "sh", home + "/enter", "0")
+        Process mirror = new ProcessBuilder("/usr/bin/python3", home + "/builds/mirror.py", "sh", home + "/enter", "0")
                 .redirectError(machine.home().resolve("mirror.log").toFile()).start();
+        mirrorInput = mirror.getOutputStream();
         assertEquals("ready", mirror.inputReader().readLine());
         machine.runAsRoot("sh", "-c",
                 "echo 65534:200000:65536 > ids && mount --bind ids /etc/subuid && mount --bind ids /etc/subgid");
