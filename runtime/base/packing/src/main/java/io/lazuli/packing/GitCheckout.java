@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the program {@code git} knows of a folder in a repository. Methods block.
+ * What the program {@code git} knows of a folder in a repository. Methods block. The repository's configuration may be a
+ * stranger's, so git must start no program that it names.
  *
  * @param top of the working tree
  */
@@ -31,6 +32,11 @@ record GitCheckout(Path top, Path folder, Map<String, String> environment) {
     /** A hook has these for its own repository. */
     private static final List<String> OF_HOOK = List.of("GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_COMMON_DIR");
     private static final String SUBMODULE_MODE = "160000 ";
+    /** A clone can hold a bare repository as tracked files, with a configuration of its own. */
+    private static final List<String> COMMAND = List.of("git", "--no-optional-locks", "-c", "core.fsmonitor=",
+            "-c", "core.hooksPath=/dev/null", "-c", "safe.bareRepository=explicit");
+    /** A partial clone would fetch the objects that it lacks. */
+    private static final Map<String, String> OFFLINE = Map.of("GIT_NO_LAZY_FETCH", "1", "GIT_ALLOW_PROTOCOL", "no_protocol");
 
     /** @param folder a real path */
     static Optional<GitCheckout> around(Path folder, Map<String, String> environment) {
@@ -74,16 +80,28 @@ record GitCheckout(Path top, Path folder, Map<String, String> environment) {
         if (id.isEmpty() || tracked().map(Map::isEmpty).orElse(true)) {
             return Optional.empty();
         }
-        return git("status", "--porcelain", "--untracked-files=normal", "--", ".")
-                .map(changes -> new SourceFolder.Commit(id.get().strip(), !changes.isEmpty()));
+        return Optional.of(new SourceFolder.Commit(id.get().strip(), !isSurelyClean()));
+    }
+
+    /** It compares without filters, which are commands, and does not enter submodules, which have filters of their own. */
+    private boolean isSurelyClean() throws IOException {
+        Optional<List<String>> filterKeys = git("config", "--list", "--name-only", "-z")
+                .map(keys -> Stream.of(keys.split("\0")).filter(key -> key.startsWith("filter.")).toList());
+        // The option -c cannot name every key.
+        if (filterKeys.isEmpty() || !filterKeys.get().stream().allMatch(key -> key.matches("[\\w.-]+"))) {
+            return false;
+        }
+        return git(Stream.concat(filterKeys.get().stream().flatMap(key -> Stream.of("-c", key + "=")),
+                Stream.of("status", "--porcelain", "--untracked-files=normal", "--ignore-submodules=dirty", "--", "."))
+                .toArray(String[]::new)).filter(String::isEmpty).isPresent();
     }
 
     /** Returns its output; empty if it is not installed or refuses. */
     private Optional<String> git(String... words) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder("git", "--no-optional-locks", "-c", "core.fsmonitor=false")
+        ProcessBuilder builder = new ProcessBuilder(Stream.concat(COMMAND.stream(), Stream.of(words)).toList())
                 .directory(folder.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD);
-        builder.command().addAll(List.of(words));
         builder.environment().putAll(environment);
+        builder.environment().putAll(OFFLINE);
         OF_HOOK.forEach(builder.environment()::remove);
         Process git;
         try {
@@ -98,7 +116,7 @@ record GitCheckout(Path top, Path folder, Map<String, String> environment) {
             String text = new String(output.readAllBytes(), StandardCharsets.UTF_8);
             return ended.join().exitValue() == 0 ? Optional.of(text) : Optional.empty();
         } catch (CompletionException e) {
-            throw new IOException("'git " + words[0] + "' did not end within " + TIMEOUT.toSeconds() + " s", e);
+            throw new IOException("git did not end within " + TIMEOUT.toSeconds() + " s", e);
         }
     }
 }

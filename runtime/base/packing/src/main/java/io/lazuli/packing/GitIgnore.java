@@ -38,6 +38,7 @@ final class GitIgnore {
     private final NavigableSet<String> wanted;
     private final Set<String> leftOut = new TreeSet<>();
     private final Set<String> warnings = new TreeSet<>();
+    private final Set<String> trackedFiles = new TreeSet<>();
 
     /** @param tracked as {@link GitCheckout#tracked} */
     private record Repository(NavigableMap<String, Boolean> tracked, boolean ignoresCase) {
@@ -78,6 +79,11 @@ final class GitIgnore {
                     .filter(rule -> rule.matches(folded, folder)).limit(1).anyMatch(rule -> !rule.negated()));
         }
 
+        boolean ignoresAll(Map<String, Item> items) {
+            return child(ANY_NAME, false).ignored() && items.entrySet().stream()
+                    .allMatch(item -> child(item.getKey(), item.getValue() instanceof Item.Folder).ignored());
+        }
+
         boolean isTracked() {
             return hasAtOrBelow(repository.tracked().navigableKeySet(), String.join("/", names));
         }
@@ -98,10 +104,10 @@ final class GitIgnore {
     }
 
     Item.Folder filter(Item.Folder top) throws IOException, PackingException {
-        return filter(top, "", start(""));
+        return filter(top, "", start("", top.listing().list()));
     }
 
-    private Position start(String path) throws IOException, PackingException {
+    private Position start(String path, Map<String, Item> items) throws IOException, PackingException {
         GitCheckout git = disk.flatMap(top -> GitCheckout.around(top.resolve(GitCheckout.pathOf(path)), environment))
                 .orElse(null);
         if (git == null) {
@@ -121,7 +127,7 @@ final class GitIgnore {
             above = above.resolve(name);
         }
         // A folder that a repository ignores as a whole is no part of it.
-        return position.repository().tracked().isEmpty() && position.child(ANY_NAME, false).ignored()
+        return position.repository().tracked().isEmpty() && !git.top().equals(git.folder()) && position.ignoresAll(items)
                 ? Position.topOf(NO_REPOSITORY) : position;
     }
 
@@ -150,6 +156,9 @@ final class GitIgnore {
         items.forEach((name, item) -> {
             String inner = FileNameDecoder.join(path, name);
             Position child = here.child(name, item instanceof Item.Folder);
+            if (!(item instanceof Item.Folder) && child.isTracked()) {
+                trackedFiles.add(inner);
+            }
             if (name.equals(Selection.IGNORE_FILE) || (child.ignored() && wanted.contains(inner))) {
                 kept.put(name, item);
             } else if (child.ignored() && !child.isTracked() && !hasAtOrBelow(wanted, inner)) {
@@ -164,11 +173,16 @@ final class GitIgnore {
     /** The patterns of an outer repository do not reach into an inner one. */
     private Position positionIn(Map<String, Item> items, String path, Position outer) throws IOException, PackingException {
         return !path.isEmpty() && items.containsKey(GitCheckout.DIRECTORY) && (outer.isSubmodule() || !outer.ignored())
-                ? start(path) : outer;
+                ? start(path, items) : outer;
     }
 
     private static boolean hasAtOrBelow(NavigableSet<String> paths, String path) {
         return paths.contains(path) || Objects.toString(paths.ceiling(path + "/"), "").startsWith(path + "/");
+    }
+
+    /** For a file or link in a folder that has been listed. */
+    boolean tracks(String path) {
+        return trackedFiles.contains(path);
     }
 
     /** Sentences about the folders that have been listed. */

@@ -25,18 +25,26 @@ final class Selection {
 
     private final Tree tree = new Tree();
     private final Predicate<List<String>> entered;
+    private final Predicate<String> tracked;
     private final List<String> leftOut = new ArrayList<>();
     private final LongAdder steps = new LongAdder();
     private int ignored;
     private boolean leftOutEnv;
 
-    private Selection(Predicate<List<String>> entered) {
+    private Selection(Predicate<List<String>> entered, Predicate<String> tracked) {
         this.entered = entered;
+        this.tracked = tracked;
     }
 
     /** @param entered whether the items of the folder with these names are wanted */
     static Selection of(Item.Folder top, Predicate<List<String>> entered) throws IOException, PackingException {
-        Selection selection = new Selection(entered);
+        return of(top, entered, any -> false);
+    }
+
+    /** @param tracked whether every clone has this path, so that it is kept although its name begins with {@code .env} */
+    static Selection of(Item.Folder top, Predicate<List<String>> entered, Predicate<String> tracked)
+            throws IOException, PackingException {
+        Selection selection = new Selection(entered, tracked);
         selection.add(top, List.of(), List.of());
         return selection;
     }
@@ -105,7 +113,8 @@ final class Selection {
             return false;
         }
         // A pattern such as !* must not bring secrets back.
-        boolean env = name.startsWith(ENV) && deciding.filter(rule -> rule.text().contains(ENV)).isEmpty();
+        boolean env = name.startsWith(ENV) && deciding.filter(rule -> rule.text().contains(ENV)).isEmpty()
+                && !tracked.test(String.join("/", names));
         if (env || name.equals(".git") || item instanceof Item.Special) {
             leftOut.add(String.join("/", names));
             leftOutEnv |= env && item instanceof Item.File && !names.contains(NodeProject.MODULES);

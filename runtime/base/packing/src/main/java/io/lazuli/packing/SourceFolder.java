@@ -57,9 +57,9 @@ public final class SourceFolder implements Closeable {
                     parts.values().stream().flatMap(part -> part.notes().stream()).distinct().toList());
         }
 
-        /** @param scratch as for {@link Packer#pack} */
+        /** Its notes also name files that were checked out badly. @param scratch as for {@link Packer#pack} */
         public Packed pack(Path scratch) throws IOException, PackingException {
-            return Packer.write(tree, notes, scratch);
+            return Packer.write(tree, Stream.concat(notes.stream(), CheckoutFaults.notes(tree).stream()).toList(), scratch);
         }
     }
 
@@ -147,11 +147,12 @@ public final class SourceFolder implements Closeable {
         List<String> wanted = text(Selection.IGNORE_FILE).orElse("").lines().filter(WANTED_PATH.asMatchPredicate())
                 .map(line -> String.join("/", Tree.names(line.substring(1).strip()))).toList();
         GitIgnore git = new GitIgnore(disk, environment, wanted);
-        Selection selection = Selection.of(docker.filter(git.filter(top)), any -> true);
+        Selection selection = Selection.of(docker.filter(git.filter(top)), any -> true, git::tracks);
         List<String> notes = new ArrayList<>(git.notes());
         selection.note().ifPresent(notes::add);
         if (selection.leftOutEnv()) {
-            notes.add("If the build needs such a file, add a line like !.env.production to " + Selection.IGNORE_FILE + ".");
+            notes.add("If the build needs such a file, commit it, or add a line like !.env.production to "
+                    + Selection.IGNORE_FILE + ".");
         }
         return new Selected(selection.tree(), Optional.empty(), notes);
     }

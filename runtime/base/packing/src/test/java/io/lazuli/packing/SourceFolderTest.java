@@ -10,6 +10,7 @@ import io.lazuli.testsupport.Prerequisite;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,6 +96,53 @@ class SourceFolderTest {
         assertEquals(Optional.of(new SourceFolder.Commit(id, true)), open(app).commit());
         git(top, "clone . clone");
         assertTrue(open(top.resolve("clone")).select().notes().getFirst().startsWith("The submodule app/sub is empty"));
+    }
+
+    @ParameterizedTest
+    @Needs(Prerequisite.GIT)
+    @CsvSource({"plain, false", "a=b, true"})
+    void noCommandOfARepositoryRuns(String filter, boolean dirty) throws Exception {
+        Path mark = temp.resolve("ran");
+        Path top = Folders.write(temp, ".gitattributes=a filter=" + filter, "a=1", "sub/.gitattributes=a filter=own", "sub/a=1");
+        git(top.resolve("sub"), "init", "add .", "commit -m a");
+        git(top, "init", "add .", "commit -m a", "config filter." + filter + ".clean >" + mark,
+                "config filter." + filter + ".required true", "config core.fsmonitor >" + mark,
+                "-C sub config filter.own.clean >" + mark);
+        for (String path : List.of("a", "sub/a")) {
+            Files.setLastModifiedTime(top.resolve(path), FileTime.fromMillis(0));
+        }
+
+        assertTrue(sent(top).contains("sub/a"));
+        assertEquals(dirty, open(top).commit().orElseThrow().dirty());
+        assertTrue(Files.notExists(mark));
+        git(top, "-c core.fsmonitor= status");
+        assertTrue(Files.exists(mark));
+    }
+
+    @Test
+    @Needs(Prerequisite.GIT)
+    void onlyTrackedEnvFilesAreSent() throws Exception {
+        Path top = Folders.write(temp, ".gitignore=.env*.local", "app/.lazuliignore=.env.test", "app/.env.production=",
+                "app/.env.test=", "app/.env.local=", "app/a b/.env.example=");
+        git(top, "init", "add .");
+        Files.writeString(top.resolve("app/.env"), "");
+        assertEquals(Set.of(".env.production", "a b/.env.example"), sent(top.resolve("app")));
+    }
+
+    @Test
+    void patternsThatListWhatIsWantedHoldForAFolderWithoutTrackedFiles() throws Exception {
+        Path top = Folders.write(temp, ".git/info/exclude=", ".gitignore=*\n!*/\n!*.py", "app/a.py=", "app/key.pem=");
+        assertEquals(Set.of("a.py"), sent(top.resolve("app")));
+    }
+
+    @Test
+    void pointersOfGitLfsAndScriptsWithWindowsLineEndsAreNamed() throws Exception {
+        Path folder = Folders.write(temp, "a.png=version https://git-lfs.github.com/spec/v1\n", "b.sh=#!/bin/sh\r\n",
+                "c.sh=#!/bin/sh\n", "d.txt=a\r\n");
+        try (Packed packed = open(folder).select().pack(temp)) {
+            assertEquals(List.of("Git LFS has left only a pointer in a.png; 'git lfs pull' fetches the content.",
+                    "Windows line ends (CRLF) keep b.sh from starting; save scripts with LF."), packed.notes());
+        }
     }
 
     @Test

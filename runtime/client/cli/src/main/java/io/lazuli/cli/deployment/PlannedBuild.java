@@ -81,11 +81,11 @@ record PlannedBuild(ImageApplication.DefaultName target, String method, SourceFo
 
     /** Returns the build if it has succeeded. */
     BuildApi.Build run(AdminClient admin, Console told, BuildApi.Order order) throws IOException, PackingException {
-        source.notes().forEach(told::note);
         told.progress("packing the source");
         try (Packed packed = source.pack(LocalPackage.scratch())) {
             Path file = packed.file();
             file.toFile().deleteOnExit();
+            packed.notes().forEach(told::note);
             told.print("Building " + summary() + " in the cloud.");
             return new BuildClient(admin, told).run(new BuildApi.Start(target.name(), order), file, FileDigest.of(file),
                     PackageSender.progress(told, "the source", Files.size(file)));
