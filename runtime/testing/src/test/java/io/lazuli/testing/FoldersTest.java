@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -79,7 +80,8 @@ class FoldersTest {
     @Test
     void aFaultIsNamedWithTheUsersFileBeforeAnythingIsDeployed() throws IOException {
         assertRefused("node_modules is missing, with express",
-                folder("a", Map.of("Procfile", "web: node a.js", "package.json", "{\"dependencies\": {\"express\": \"5\"}}")));
+                folder("a", Map.of("Procfile", "web: node a.js", "package.json", "{\"dependencies\": {\"express\": \"5\"}}")),
+                "--no-build");
         assertRefused(": service.conf: unknown key 'colour'", folder("b", Map.of("service.conf", "colour = red")));
         Path jar = root.resolve("role.jar");
         Manifest manifest = new Manifest(new ByteArrayInputStream("Manifest-Version: 1.0\nMain-Class: A\n".getBytes(UTF_8)));
@@ -139,8 +141,8 @@ class FoldersTest {
         });
     }
 
-    private static void assertRefused(String said, Path source) {
-        Output output = cloud.run("deploy", source.toString(), "--no-build");
+    private static void assertRefused(String said, Path source, String... flags) {
+        Output output = cloud.run(Stream.concat(Stream.of("deploy", source.toString()), Stream.of(flags)).toArray(String[]::new));
         assertEquals(1, output.status());
         assertTrue(output.error().contains(said), output.error());
     }

@@ -73,6 +73,8 @@ final class Application implements AutoCloseable {
         }
         if (folder.isPresent()) {
             planFolder(folder.get());
+        } else if (found.orElse(null) instanceof ImageFolder withImages && !flags.declinesBuild()) {
+            withImages.refuseBuildCommand();
         }
         refuseIdleFlags(found.orElse(null) instanceof ComposeApplication);
         if (build.isPresent() || flags.needsSupport()) {
@@ -94,7 +96,8 @@ final class Application implements AutoCloseable {
         if (need == BuildNeed.REQUIRED && (remembered.build() || cloud.isSupported())) {
             planBuild(source, target.orElseGet(() -> LocalPackage.defaultName(Path.of(label()))), remembered);
         } else {
-            couldBeBuilt = need == BuildNeed.OPTIONAL && cloud.isSupported();
+            // A hint is not worth the failure of a deploy.
+            couldBeBuilt = need == BuildNeed.OPTIONAL && new BuildSupport(command, true).isSupported();
             source.close();
         }
     }

@@ -14,14 +14,14 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /** Asks the cloud whether it builds, and what a deployment remembers of that. */
-final class BuildSupport {
+public final class BuildSupport {
 
     private final CloudCommand command;
     private final boolean mayBeOffline;
     private Boolean supported;
 
     /** @param mayBeOffline whether a cloud that does not answer counts as a new and empty one */
-    BuildSupport(CloudCommand command, boolean mayBeOffline) {
+    public BuildSupport(CloudCommand command, boolean mayBeOffline) {
         this.command = command;
         this.mayBeOffline = mayBeOffline;
     }
@@ -39,7 +39,7 @@ final class BuildSupport {
         }
     }
 
-    BuildConfig remembered(String deployment) {
+    public BuildConfig remembered(String deployment) {
         return Objects.requireNonNullElse(
                 ask(admin -> admin.call(ConfigApi.SHOW, new OfDeployment(deployment)).build(), null, null), BuildConfig.NONE);
     }

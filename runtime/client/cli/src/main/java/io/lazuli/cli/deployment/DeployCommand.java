@@ -136,18 +136,19 @@ public final class DeployCommand extends UpdateCommand {
         }
         BuildGuard.check(adminBefore(planned.setup()), console(), deployment, staged, given);
         beginSetup(planned.setup(), deployment, false);
+        AdminClient admin = admin();
         Application.Built built;
+        DefaultName target;
         try {
             built = application.runBuild(given, told());
+            target = application.images().map(ImageDeployment::target).orElse(planned.target());
+            SettingWarnings.print(admin, console(), built::digest, overrides.settingKeys());
+            checkLosses(admin, target, application.label(), built.digest(), given);
+            BuildGuard.awaitUpdate(admin, console(), deployment);
         } catch (AdminException | CliException e) {
             setup.ifPresent(Setup::abandon);
             throw e;
         }
-        AdminClient admin = admin();
-        DefaultName target = application.images().map(ImageDeployment::target).orElse(planned.target());
-        SettingWarnings.print(admin, console(), built::digest, overrides.settingKeys());
-        checkLosses(admin, target, application.label(), built.digest(), given);
-        BuildGuard.awaitUpdate(admin, console(), deployment);
         return await(admin, deployment, submit(admin, given, target, built.digest(), built.number()));
     }
 

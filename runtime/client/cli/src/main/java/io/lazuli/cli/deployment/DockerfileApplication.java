@@ -53,8 +53,8 @@ final class DockerfileApplication implements ImageApplication {
                         + "to build with a recipe, name Dockerfile in .lazuliignore");
             }
         } else if (folder.outline().isFile("Procfile")) {
-            console.note("lazuli: warning: the Dockerfile goes before the Procfile, of which no line runs; "
-                    + "to build with a recipe, name Dockerfile in .lazuliignore");
+            console.note("lazuli: warning: the Dockerfile goes before the Procfile, of which no line runs, not even 'release'; "
+                    + "write the roles and 'before-update' into a service.conf, or name Dockerfile in .lazuliignore");
         }
     }
 

@@ -3,8 +3,10 @@ package io.lazuli.cli.deployment;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.cli.image.ArchiveImage;
 import io.lazuli.cli.terminal.Console;
+import io.lazuli.packing.BuildNeed;
 import io.lazuli.packing.PackageDraft;
 import io.lazuli.packing.PackingException;
+import io.lazuli.packing.ServiceConfText;
 import io.lazuli.packing.image.ImageLock;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +22,13 @@ record ImageFolder(Path folder, String text, List<String> references, Console co
             List<String> references = text.contains("image") ? ImageLock.references(text) : List.of();
             return references.isEmpty() ? Optional.empty() : Optional.of(new ImageFolder(folder, text, references, console));
         });
+    }
+
+    void refuseBuildCommand() throws PackingException {
+        if (ServiceConfText.parse(text, label()).containsKey(BuildNeed.COMMAND_KEY)) {
+            throw new PackingException("service.conf has 'build', but a folder that names images is not built; run that command "
+                    + "yourself and add --no-build, or deploy the roles with images from a folder of their own");
+        }
     }
 
     @Override

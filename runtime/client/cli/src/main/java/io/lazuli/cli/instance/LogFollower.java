@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** Prints new log lines in the background until the process ends. The deployment need not exist yet. */
+/** Prints new log lines in the background until its thread is interrupted. The deployment need not exist yet. */
 public final class LogFollower {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -20,10 +20,10 @@ public final class LogFollower {
         this.console = console;
     }
 
-    public void start() {
+    public Thread start() {
         forEachInstance(logs::skipWritten);
-        Thread.ofPlatform().daemon().name("logs").start(() -> {
-            while (true) {
+        return Thread.ofPlatform().daemon().name("logs").start(() -> {
+            while (!Thread.currentThread().isInterrupted()) {
                 LockSupport.parkNanos(POLL_NANOS);
                 forEachInstance(instance -> logs.printNew(instance, console.dim(instance + " | ")));
             }

@@ -3,6 +3,7 @@ package io.lazuli.cli.project;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.deployment.BuildFlags;
+import io.lazuli.cli.deployment.BuildSupport;
 import io.lazuli.cli.deployment.KeyOptions;
 import io.lazuli.cli.deployment.ProjectName;
 import io.lazuli.cli.instance.InstanceLogPrinter;
@@ -19,11 +20,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -65,7 +65,7 @@ public final class DevCommand extends CloudCommand {
     @Mixin
     private BuildFlags buildFlags;
 
-    private final Set<String> followed = new HashSet<>();
+    private final Map<String, Thread> logFollowers = new HashMap<>();
 
     @Override
     public Integer call() throws InterruptedException {
@@ -78,21 +78,51 @@ public final class DevCommand extends CloudCommand {
             throw new CliException("there is no folder " + project + "; 'lazuli new NAME' writes a project");
         }
         buildFlags.check();
-        return Files.isRegularFile(project.resolve("pom.xml")) && !buildFlags.asksForBuild() ? buildOnChange() : deployOnChange();
+        Optional<String> built = buildFlags.asksForBuild() ? Optional.of(nameOfSource()) : builtWithoutFlag();
+        try {
+            return Files.isRegularFile(project.resolve("pom.xml")) && built.isEmpty() ? buildOnChange() : deployOnChange(built);
+        } finally {
+            logFollowers.values().forEach(Thread::interrupt);
+        }
     }
 
-    private int deployOnChange() throws InterruptedException {
+    /** The deployment, if it remembers a build or the folder has a build command. Only a cloud that runs is asked. */
+    private Optional<String> builtWithoutFlag() {
+        if (test || buildFlags.declinesBuild()) {
+            return Optional.empty();
+        }
+        try {
+            boolean configured = Recipes.configuredCommand(SourceFolder.of(project, Map.of()).outline()).isPresent();
+            return Optional.of(nameOfSource()).filter(deployment ->
+                    configured || (!needsStart() && new BuildSupport(this, true).remembered(deployment).build()));
+        } catch (IOException | PackingException | CliException explainedByDeploy) {
+            return Optional.empty();
+        }
+    }
+
+    /** As {@code deploy} names a folder that it builds. */
+    private String nameOfSource() {
+        try {
+            return name != null ? name
+                    : SourceFolder.of(project, Map.of()).declaredName().orElseGet(() -> ProjectName.ofDeployment(project));
+        } catch (IOException | PackingException e) {
+            throw new CliException("cannot read " + project + ": " + e.getMessage());
+        }
+    }
+
+    /** @param built the deployment, if the cloud surely builds it */
+    private int deployOnChange(Optional<String> built) throws InterruptedException {
         if (test) {
             throw new CliException(buildFlags.asksForBuild() ? "--test is for builds on this machine; leave out --build"
                     : "--test is for Maven projects, and there is no pom.xml in " + project);
         }
-        FolderWatch watch = watch();
+        FolderWatch watch = watch(built.isPresent());
         while (true) {
             if (needsStart() && options().execute("up") != 0) {
                 return 1;
             }
             try {
-                deploy(project, () -> ProjectName.ofDeployment(project));
+                deploy(project, () -> built.orElseGet(() -> ProjectName.ofDeployment(project)));
             } catch (CliException e) {
                 console().note("lazuli: " + e.getMessage());
             }
@@ -111,6 +141,11 @@ public final class DevCommand extends CloudCommand {
             maven.start(clean);
             if (needsStart() && options().execute("up") != 0) {
                 return 1;
+            }
+            Optional<String> built = builtWithoutFlag();
+            if (built.isPresent()) {
+                maven.cancel();
+                return deployOnChange(built);
             }
             try {
                 Path jar = maven.awaitPackage();
@@ -135,9 +170,9 @@ public final class DevCommand extends CloudCommand {
     }
 
     /** A folder that is no application neither starts a cloud nor is watched. */
-    private FolderWatch watch() {
+    private FolderWatch watch(boolean surelyBuilt) {
         try {
-            boolean built = buildFlags.asksForBuild()
+            boolean built = surelyBuilt
                     || (!buildFlags.declinesBuild() && Recipes.needOf(SourceFolder.of(project, Map.of())) == BuildNeed.REQUIRED);
             if (!built) {
                 Packer.checkRoles(project);
@@ -152,9 +187,8 @@ public final class DevCommand extends CloudCommand {
 
     private void deploy(Path source, Supplier<String> defaultName) {
         String deployment = name != null ? name : defaultName.get();
-        if (followed.add(deployment)) {
-            new LogFollower(new InstanceLogPrinter(admin(), console(), deployment), console()).start();
-        }
+        logFollowers.computeIfAbsent(deployment,
+                any -> new LogFollower(new InstanceLogPrinter(admin(), console(), deployment), console()).start());
         List<String> line = new ArrayList<>(List.of("deploy", source.toString(), "--name=" + deployment, "--min-ready=0",
                 "--fail-fast", "--yes", "--health-timeout=" + HEALTH_TIMEOUT_SECONDS));
         settings.forEach(setting -> line.add("--set=" + setting));

@@ -13,9 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class DeployBuildTest {
@@ -86,6 +88,59 @@ class DeployBuildTest {
         assertHas("# Set by hand: worker.command=[\"a\"]", deploy("--dry-run --kind worker -- a"));
         write("service.conf", "roles.mail { kind = worker, command = [a] }");
         assertHas("roles.mail.image = \"lazuli.invalid/dockerfile\"", deploy("--dry-run --build"));
+    }
+
+    @Test
+    void aFolderThatNeedsNoBuildIsSentWhileBuildsFail() throws IOException {
+        write("Procfile", "web: a");
+        write("requirements.txt", "");
+        cloud.answers("GET /builds", 500, "{}");
+        deploy("");
+        assertTrue(cloud.requests().stream().anyMatch(request -> request.startsWith("GET /packages/")));
+    }
+
+    @Test
+    void aBuildCommandBesideImagesIsRefused() throws IOException {
+        write("service.conf", "build = make, roles.a { kind = worker, image = \"registry.invalid/a\" }");
+        assertHas("a folder that names images is not built", deploy("--dry-run"));
+        assertEquals(0, deploy("--dry-run --no-build").status());
+    }
+
+    @Test
+    @Timeout(120)
+    void devLetsTheCloudBuildAMavenProjectWhoseDeploymentRemembersThat() throws Exception {
+        write("pom.xml", "<project/>");
+        Files.writeString(Files.createDirectories(shop.resolve("src/main/resources/META-INF/lazuli")).resolve("service.conf"),
+                "name = store");
+        cloud.answers("GET /deployments/store/config", 200, "{\"build\":{\"build\":true}}");
+        CountDownLatch started = new CountDownLatch(1);
+        cloud.on("POST /deployments/store/builds", started::countDown);
+        Thread dev = Thread.ofPlatform().daemon()
+                .start(() -> new Terminal(Map.of("HOME", shop.toString())).run("dev " + shop + " --endpoint=" + cloud.url()));
+        try {
+            started.await();
+        } finally {
+            dev.interrupt();
+            dev.join();
+        }
+    }
+
+    @Test
+    void theLogGoesOnAtAnotherNodeAndDrivesNoTerminal() {
+        String first = "GET " + BUILDS + "/1?offset=0&waitMillis=5000";
+        String second = "GET " + BUILDS + "/1?offset=9&waitMillis=5000";
+        try (StubAdmin dying = new StubAdmin()) {
+            dying.answers("GET " + BUILDS, 200, "{\"builds\":[" + build("Running", "", 0) + "]}")
+                    .answers(first, 200, build("Running", "one\\u001b", 9)).on(second, () -> {
+                        throw new IllegalStateException("the connection breaks");
+                    });
+            cloud.answers(second, 200, build("Succeeded", "]0;a\\u0007\\u009b2J\\b\\n", 20));
+
+            Terminal.Output output = new Terminal(Map.of("HOME", shop.toString()))
+                    .run("builds logs shop -f --endpoint=" + dying.url() + " --endpoint=" + cloud.url());
+
+            assertEquals(List.of(0, "one]0;a2J\n"), List.of(output.status(), output.out()), output::toString);
+        }
     }
 
     @Test
