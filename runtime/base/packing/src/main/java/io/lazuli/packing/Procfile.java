@@ -3,6 +3,7 @@ package io.lazuli.packing;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,10 +16,14 @@ final class Procfile {
             + " and lines get bash, .profile and DYNO.";
 
     private static final Pattern LINE = Pattern.compile("([A-Za-z0-9_-]+)[ \t]*:(.*)", Pattern.DOTALL);
-    private static final String WEB = "web";
-    private static final String RELEASE = "release";
+    static final String WEB = "web";
+    static final String RELEASE = "release";
 
     private Procfile() {}
+
+    static Optional<String> pathIn(Tree tree) {
+        return tree.list("").stream().filter(name -> name.equalsIgnoreCase(NAME) && tree.isFile(name)).findFirst();
+    }
 
     static FoundRoles roles(String text, ProcfileRules rules) throws PackingException {
         StringBuilder conf = new StringBuilder();

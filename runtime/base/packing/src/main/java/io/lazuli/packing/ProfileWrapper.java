@@ -51,6 +51,12 @@ public final class ProfileWrapper {
 
     private ProfileWrapper() {}
 
+    /** Whether these are {@link #WORDS}. Stored versions may have an earlier script, so only the words before it count. */
+    public static boolean matches(List<String> words) {
+        int script = WORDS.size() - 1;
+        return words.size() == WORDS.size() && words.subList(0, script).equals(WORDS.subList(0, script));
+    }
+
     public static boolean hasScripts(Tree folder) {
         return folder.file(PROFILE).isPresent() || folder.list(PROFILE_FOLDER).stream().anyMatch(name -> name.endsWith(".sh"));
     }

@@ -48,8 +48,7 @@ public final class RoleFinder {
                 return Optional.of(new FoundRoles(path, text.get(), "the roles in " + path));
             }
         }
-        Optional<String> procfile = tree.list("").stream()
-                .filter(name -> name.equalsIgnoreCase(Procfile.NAME) && tree.file(name).isPresent()).findFirst();
+        Optional<String> procfile = Procfile.pathIn(tree);
         if (procfile.isPresent()) {
             return Optional.of(Procfile.roles(tree.text(procfile.get()).orElseThrow(), rules));
         }

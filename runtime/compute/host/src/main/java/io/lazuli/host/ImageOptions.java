@@ -1,5 +1,6 @@
 package io.lazuli.host;
 
+import io.lazuli.packing.ProfileWrapper;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -61,6 +62,11 @@ public record ImageOptions(
     /** Whether it holds the files of a package. Its role then has the variables, heap and volumes of a program. */
     public boolean holdsApplication() {
         return reference.startsWith(BUILT_IN);
+    }
+
+    /** Whether its entrypoint is the {@link ProfileWrapper}, which the commands of shells need too. */
+    public boolean startsWithProfile() {
+        return holdsApplication() || ProfileWrapper.matches(process.entrypoint());
     }
 
     public boolean hasDependencies() {

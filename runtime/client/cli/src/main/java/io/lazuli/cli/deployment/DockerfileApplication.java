@@ -6,6 +6,7 @@ import io.lazuli.api.fabric.Deployment;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.image.ArchiveImage;
 import io.lazuli.cli.terminal.Console;
+import io.lazuli.packing.ImageProcfile;
 import io.lazuli.packing.PackageDraft;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.ServiceConfText;
@@ -18,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** A folder whose Dockerfile the cloud builds. The image runs the roles of its {@code service.conf}, or else one role. */
+/** A folder whose Dockerfile the cloud builds. The image runs the roles that the folder declares, or else one role. */
 final class DockerfileApplication implements ImageApplication {
 
     static final String IMAGE = "dockerfile";
@@ -34,6 +35,8 @@ final class DockerfileApplication implements ImageApplication {
     private final SingleImage single;
     private final String text;
     private final Map<String, Config> roles;
+    /** It does unless a service.conf has the roles. */
+    private final boolean takesFlags;
     private final Console console;
 
     DockerfileApplication(DefaultName name, SourceFolder folder, ImageFlags flags, ImageFlags.Arguments given, Console console)
@@ -42,19 +45,23 @@ final class DockerfileApplication implements ImageApplication {
         this.folder = folder;
         this.console = console;
         this.single = new SingleImage(given.source(), REFERENCE, Optional.empty(), flags, given.command());
-        this.text = folder.serviceConf().orElse("");
+        String written = folder.serviceConf().orElse("");
+        this.takesFlags = ServiceConfText.roles(written).isEmpty();
+        Optional<String> ofProcfile = takesFlags ? ImageProcfile.addTo(written, folder.outline()) : Optional.empty();
+        this.text = ofProcfile.orElse(written);
         this.roles = ServiceConfText.roles(text);
         SingleImage.checkPort(flags);
         flags.refuse(List.of("--image"), "an image that is built already");
-        if (!roles.isEmpty()) {
+        if (ofProcfile.isPresent()) {
+            String remedy = "to run the image's own command, name Procfile in .lazuliignore";
+            flags.refuse(List.of("--kind", "--entrypoint"), "a Dockerfile without a Procfile; " + remedy);
+            console.note("The lines of the Procfile run in the Dockerfile's image; " + remedy + ".");
+        } else if (!roles.isEmpty()) {
             flags.refuseThoseOfImage(given, "a Dockerfile without a service.conf; write it as a key of the role");
             if (roles.values().stream().noneMatch(DockerfileApplication::runsCommand)) {
                 throw new PackingException("no role of the service.conf can run in the Dockerfile's image; "
                         + "to build with a recipe, name Dockerfile in .lazuliignore");
             }
-        } else if (folder.outline().isFile("Procfile")) {
-            console.note("lazuli: warning: the Dockerfile goes before the Procfile, of which no line runs, not even 'release'; "
-                    + "write the roles and 'before-update' into a service.conf, or name Dockerfile in .lazuliignore");
         }
     }
 
@@ -105,10 +112,17 @@ final class DockerfileApplication implements ImageApplication {
             conf = ServiceConfText.with(conf, ConfigUtil.joinPath("roles", role, "image"), ConfigUtil.quoteString(REFERENCE));
             if ("web".equals(keys.root().unwrapped().get("kind")) && !keys.hasPath("port")) {
                 conf = ServiceConfText.with(conf, ConfigUtil.joinPath("roles", role, "port"),
-                        Integer.toString(port(Optional.empty(), exposed)));
+                        Integer.toString(takesFlags ? portOfLine(live, role, exposed) : port(Optional.empty(), exposed)));
             }
         }
         return conf;
+    }
+
+    private int portOfLine(Optional<Deployment> live, String line, List<Integer> exposed) {
+        Optional<Integer> kept = live.stream().flatMap(deployment -> deployment.roles().stream())
+                .filter(role -> role.name().equals(line) && role.image() != null && role.image().reference().equals(REFERENCE))
+                .map(role -> role.image().port()).filter(port -> port > 0).findFirst();
+        return single.flags().port != null ? ImageFlags.port(single.flags().port) : port(kept, exposed);
     }
 
     /** @param live the port of the version that runs */
@@ -118,7 +132,8 @@ final class DockerfileApplication implements ImageApplication {
         if (live.isPresent() ? !exposed.isEmpty() && !exposed.contains(port) : exposed.size() != 1) {
             console.note("The program must serve HTTP on port " + port + ", which it finds in $PORT"
                     + (exposed.isEmpty() ? "" : "; the image exposes " + exposed)
-                    + (roles.isEmpty() ? ". --port names another, and --kind worker needs none." : ". 'port' names another."));
+                    + (takesFlags ? ". --port" : ". 'port'") + " names another"
+                    + (roles.isEmpty() ? ", and --kind worker needs none." : "."));
         }
         return port;
     }

@@ -91,6 +91,17 @@ class DeployBuildTest {
     }
 
     @Test
+    void aProcfileBesideADockerfileRunsInItsImageUnlessItIsIgnored() throws IOException {
+        cloud.close();
+        write("Dockerfile", "FROM scratch");
+        write("Procfile", "release: migrate");
+        assertHas("before-update = [release]", deploy("--dry-run --build"));
+        assertHas("roles.web.port = 81", deploy("--dry-run --build --port 81"));
+        write(".lazuliignore", "Procfile");
+        assertFalse(deploy("--dry-run --build").out().contains("release"));
+    }
+
+    @Test
     void aFolderThatNeedsNoBuildIsSentWhileBuildsFail() throws IOException {
         write("Procfile", "web: a");
         write("requirements.txt", "");

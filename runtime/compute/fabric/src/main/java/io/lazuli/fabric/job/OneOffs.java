@@ -102,7 +102,7 @@ final class OneOffs {
     /** The entrypoint of a built application stays, because it only sets the variables of its profile. */
     private static ImageOptions withoutEntrypoint(ImageOptions image) {
         ImageProcess own = image.process();
-        return image.holdsApplication() ? image
+        return image.startsWithProfile() ? image
                 : image.withProcess(new ImageProcess(true, List.of(), own.workingDirectory(), own.user(), own.stopSignal()));
     }
 

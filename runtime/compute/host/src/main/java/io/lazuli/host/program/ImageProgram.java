@@ -19,6 +19,7 @@ import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageFiles;
 import io.lazuli.host.room.ResourceConsumer;
 import io.lazuli.host.unsaved.WriteWatch;
+import io.lazuli.packing.ProfileWrapper;
 import io.lazuli.packing.image.ImageConfig;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -62,7 +63,7 @@ final class ImageProgram implements Program {
             ImageLaunch launch = launch(image.config(), files, admission);
             List<Integer> exposed = image.config().exposedPorts();
             expectedPorts = exposed.contains(options.webPort()) ? exposed : List.of(options.webPort());
-            profileWrapper = options.holdsApplication() ? image.config().entrypoint() : List.of();
+            profileWrapper = options.startsWithProfile() ? ProfileWrapper.WORDS : List.of();
             furnish(files);
             run.volumes().attach(files, run.log());
             if (code.place().port() != 0) {

@@ -145,6 +145,16 @@ class FreshCloneIT {
 
         cloneAndDeploy("dockerfile", "", "made-in-a-stage");
         changeAndDeploy("dockerfile", "page", "made");
+
+        Files.writeString(machine.home().resolve("dockerfile/Procfile"), """
+                web: echo $DYNO > /www/index.html; httpd -f -p $HOST:$PORT -h /www
+                release: echo migrated by $DYNO
+                seed: echo seeded by $DYNO
+                """);
+        deploy("dockerfile", "", "web.1", "third");
+        assertTrue(machine.lazuli("jobs logs dockerfile/release").contains("migrated by release.1"));
+        assertTrue(machine.lazuli("run dockerfile/seed").startsWith("seeded by run."));
+        assertTrue(machine.lazuli("exec dockerfile/web/0 -- env").contains("DYNO=web.1"));
     }
 
     private static void cloneAndDeploy(String name, String flags, String answer) throws IOException {
