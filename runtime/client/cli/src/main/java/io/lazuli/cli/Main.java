@@ -26,7 +26,6 @@ import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -127,11 +126,20 @@ public final class Main implements Runnable, GlobalOptions {
         return new Main(services, console, environment).commandLine(arguments).setOut(console.writer())
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 // The arguments of a job reach it as they are.
-                .setExpandAtFiles(Collections.disjoint(List.of(arguments), List.of(RunCommand.NAME, ExecCommand.NAME)))
+                .setExpandAtFiles(!List.of(arguments).contains(RunCommand.NAME) && !isExec(arguments))
                 .setParameterExceptionHandler((e, args) -> failure.misunderstood(e))
                 .setExecutionExceptionHandler((e, command, result) -> failure.failed(e))
                 .setExecutionStrategy(Main::executeParsed)
                 .execute(arguments);
+    }
+
+    /** Only global options come before a command, and each has one value. */
+    private static boolean isExec(String... arguments) {
+        int index = 0;
+        while (index < arguments.length && arguments[index].startsWith("--")) {
+            index += arguments[index].contains("=") ? 1 : 2;
+        }
+        return index < arguments.length && arguments[index].equals(ExecCommand.NAME);
     }
 
     private static int executeParsed(ParseResult given) {

@@ -5,12 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.cli.terminal.Console;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class JobCommandsTest {
 
@@ -53,6 +57,16 @@ class JobCommandsTest {
 
         assertEquals("shop/report/1\n", out.toString(StandardCharsets.UTF_8));
         assertTrue(admin.requests().getLast().contains("[\"@pom.xml\",\"--help\",\"\"]"), admin.requests().getLast());
+    }
+
+    @Test
+    void theWordExecKeepsAnArgumentFileUnreadOnlyAsTheCommand(@TempDir Path directory) throws IOException {
+        String file = "@" + Files.writeString(directory.resolve("arguments"), "--help");
+
+        assertEquals(0, lazuli("jobs", "exec", file));
+        assertEquals(1, lazuli("--project=red", "exec", "shop", file));
+
+        assertTrue(err.toString(StandardCharsets.UTF_8).contains("name one instance"));
     }
 
     @Test
