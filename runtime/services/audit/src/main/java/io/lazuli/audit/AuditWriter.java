@@ -20,6 +20,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,8 @@ final class AuditWriter implements AuditTrail {
     /** The last nodes of a cloud that stops have no majority. */
     private static final long LAST_FLUSH_MILLIS = 1_500;
     private static final int FIRST_SERVER_ERROR = 500;
+    private static final int SWITCHING_PROTOCOLS = 101;
+    private static final int PART_CHARS = Request.MAX_TEXT_CHARS - "part 99/99: ".length();
     private static final String WARNING = "audit";
 
     /**
@@ -70,8 +73,10 @@ final class AuditWriter implements AuditTrail {
             case REFUSAL -> Kind.REFUSAL;
             case DATA -> Kind.DATA;
         };
-        CompletableFuture<Void> stored = backlog.add(new Request(kind, entry.principal(), entry.address(), entry.action(),
-                entry.target(), entry.resource(), entry.project(), entry.detail(), entry.status(), entry.code()));
+        CompletableFuture<Void> stored = CompletableFuture.allOf(detailsOf(entry).stream()
+                .map(detail -> backlog.add(new Request(kind, entry.principal(), entry.address(), entry.action(), entry.target(),
+                        entry.resource(), entry.project(), detail, entry.status(), entry.code())))
+                .toArray(CompletableFuture<?>[]::new));
         if (stored.isDone() || stalled || !mayWrite()) {
             return CompletableFuture.completedFuture(null);
         }
@@ -86,6 +91,17 @@ final class AuditWriter implements AuditTrail {
             stalled = true;
             return null;
         });
+    }
+
+    /** The command of a shell must be whole, but commits and backups rely on small rows. So a long one takes several entries. */
+    private static List<String> detailsOf(AuditEntry entry) {
+        if (entry.status() != SWITCHING_PROTOCOLS || entry.detail().length() <= Request.MAX_TEXT_CHARS) {
+            return List.of(entry.detail());
+        }
+        int[] points = entry.detail().codePoints().toArray();
+        int parts = Math.ceilDiv(points.length, PART_CHARS);
+        return IntStream.range(0, parts).mapToObj(part -> "part " + (part + 1) + "/" + parts + ": "
+                + new String(points, part * PART_CHARS, Math.min(PART_CHARS, points.length - part * PART_CHARS))).toList();
     }
 
     /** Closes shared entries that are due, and stores what waits. It blocks, and throws what the store has failed with. */

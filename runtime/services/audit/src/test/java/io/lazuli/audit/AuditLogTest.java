@@ -139,6 +139,16 @@ class AuditLogTest {
     }
 
     @Test
+    void theLongCommandOfAShellIsKeptWholeInSeveralEntries() {
+        String command = "echo " + Character.toString(0x1F600).repeat(3_000) + " end";
+        writer.record(new AuditEntry(Kind.CHANGE, "ann", "", "GET", "exec", "", "", command, 101, ""));
+        writer.tick();
+
+        assertEquals(command, String.join("", entries(store).reversed().stream()
+                .map(entry -> entry.detail().replaceFirst("^part \\d+/11: ", "")).toList()));
+    }
+
+    @Test
     void aFloodOfRefusalsTakesFewRowsAndIsCountedWhole() {
         for (int number = 0; number < 20_000; number++) {
             writer.record(new AuditEntry(Kind.REFUSAL, "", "address " + number / 100, "GET", "x".repeat(5_000), "", "", "",
