@@ -30,6 +30,8 @@ record PackageEntry(ProcessHandle target, Optional<SystemCalls.OpenFile> owner, 
             [ /proc/self/fd/6 -ef /proc/self/ns/user ] || set -- --user=/proc/self/fd/6 "$@"
             exec nsenter --preserve-credentials --mount=/proc/self/fd/5 "$@" 7<&-
             """;
+    /** The node's terminal has no other path in a sandbox, and {@code ttyname} needs one. */
+    private static final String NAME_TERMINAL = "[ ! -t 0 ] || exec <>/dev/tty >&0 2>&0\n";
 
     static PackageEntry plain(ProcessHandle program, String launch) {
         return new PackageEntry(program, Optional.empty(), List.of(), launch);
@@ -41,7 +43,7 @@ record PackageEntry(ProcessHandle target, Optional<SystemCalls.OpenFile> owner, 
                 Stream.of(open(program, owner), shell(ENTER_OWNER), shell(ENTER)).flatMap(List::stream).toList(), launch);
     }
 
-    /** A sandbox has the machine's {@code /usr}, so no code of the role runs before the capabilities are gone. */
+    /** No volume may cover the machine's programs and libraries, so no code of the role runs while capabilities are left. */
     static PackageEntry intoSandbox(Sandbox sandbox, SystemCalls calls, String launch) throws IOException {
         ProcessHandle init = sandbox.init();
         List<String> others = List.of("--target", Long.toString(init.pid()), "--pid", "--ipc", "--cgroup",
@@ -53,7 +55,7 @@ record PackageEntry(ProcessHandle target, Optional<SystemCalls.OpenFile> owner, 
         SystemCalls.OpenFile owner = calls.openOwnerOf(filesOf(init).resolve("ns/pid"));
         return new PackageEntry(init, Optional.of(owner),
                 Stream.of(open(init, owner), sandbox.networkPrefix(), shell(ENTER_OWNER), filter, shell(ENTER), others, last)
-                        .flatMap(List::stream).toList(), launch);
+                        .flatMap(List::stream).toList(), NAME_TERMINAL + launch);
     }
 
     private static List<String> open(ProcessHandle target, SystemCalls.OpenFile owner) {

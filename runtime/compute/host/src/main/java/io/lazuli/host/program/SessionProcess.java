@@ -28,6 +28,8 @@ final class SessionProcess implements AutoCloseable {
             if command -v perl >/dev/null; then exec perl -e '$SIG{$_} = "DEFAULT" for keys %SIG; exec @ARGV' "$@"; fi
             exec "$@"
             """;
+    /** In a sandbox the role's code can control the shell, so the leader waits outside for its limits. */
+    private static final String AWAIT_LIMITS = "read -r go || exit\n";
     private static final long START_POLL_MILLIS = 4;
     /** The pause of a snapshot may fall into the start. */
     private static final long MAX_START_MILLIS = 2 * RunWriter.MAX_PAUSE.toMillis();
@@ -82,7 +84,7 @@ final class SessionProcess implements AutoCloseable {
         this.entry = entry;
         this.pty = pty;
         this.cancelled = cancelled;
-        ProcessBuilder builder = machine.shell("-c", RESET_SIGNALS, "lazuli-session").redirectErrorStream(false);
+        ProcessBuilder builder = machine.shell("-c", AWAIT_LIMITS + RESET_SIGNALS, "lazuli-session").redirectErrorStream(false);
         builder.command().addAll(entry.prefix());
         builder.command().addAll(List.of("/bin/sh", "-s"));
         // The slave has no path in a sandbox. This shell leads no session yet, so it does not become its terminal.
@@ -94,11 +96,11 @@ final class SessionProcess implements AutoCloseable {
 
     /** The shell gets the run's limits and marks before any code of the role runs. */
     SessionStreams start(ResourceConsumer consumer, RunVolumes volumes) throws IOException, InterruptedException {
-        ask("echo\n");
+        OomScore.raise(leader.toHandle());
+        consumer.join(leader.toHandle());
+        ask("go\necho\n");
         shell = leader.descendants().filter(one -> one.children().findAny().isEmpty()).findAny().orElse(shell);
         watcher = new SessionWatcher(machine, leader, shell);
-        OomScore.raise(shell);
-        consumer.join(leader.toHandle());
         String marks = watcher.markCommand() + volumes.join(leader.pid(), cancelled);
         // The first terminal that the leader of a session opens becomes its controlling terminal.
         String streams = pty.map(open -> "exec <>" + (machine.hasProc() ? "/proc/self/fd/4" : open.path())

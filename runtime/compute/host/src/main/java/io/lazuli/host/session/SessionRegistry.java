@@ -4,6 +4,7 @@ import io.lazuli.host.CopyId;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ public final class SessionRegistry {
 
     /** At a time. Each has a few threads and processes. */
     private static final int MAX_SESSIONS = 64;
+    static final int MAX_SESSIONS_OF_PROJECT = MAX_SESSIONS / 2;
 
     /** A running program. */
     public interface Target {
@@ -26,8 +28,8 @@ public final class SessionRegistry {
 
     private final Map<Target, InstanceSpec> targets = new HashMap<>();
     private final Map<CopyId, OpenSession> callers = new HashMap<>();
+    private final Map<OpenSession, String> projectsOfOpen = new HashMap<>();
     private volatile List<InstanceSpec> assigned = List.of();
-    private int open;
 
     public Sessions with(SystemCalls calls) {
         return new Sessions() {
@@ -39,8 +41,8 @@ public final class SessionRegistry {
             }
 
             @Override
-            public Session attach(CopyId run, Optional<Terminal> terminal) {
-                return openFor(run, new OpenSession(calls, terminal));
+            public Session attach(CopyId run, String project, Optional<Terminal> terminal) {
+                return openFor(run, project, new OpenSession(calls, terminal));
             }
         };
     }
@@ -72,33 +74,37 @@ public final class SessionRegistry {
             boolean noProgram = assigned.stream().filter(meant).anyMatch(spec -> spec.isolation() != Isolation.PROCESS);
             session.refuse(key + (noProgram ? " is neither a program nor an image" : " is not running") + "; use 'lazuli run -i "
                     + key.deployment() + "/" + key.role() + " -- COMMAND'");
-        } else if (admit(session)) {
+        } else if (admit(session, targets.get(target.get()).tenancy().project())) {
             target.get().exec(command, session);
         }
         return session;
     }
 
-    private synchronized Session openFor(CopyId run, OpenSession session) {
+    private synchronized Session openFor(CopyId run, String project, OpenSession session) {
         if (callers.containsKey(run)) {
             session.refuse("the run has a caller already");
-        } else if (admit(session)) {
+        } else if (admit(session, project)) {
             callers.put(run, session);
         }
         return session;
     }
 
-    private boolean admit(OpenSession session) {
-        if (open == MAX_SESSIONS) {
+    private boolean admit(OpenSession session, String project) {
+        if (projectsOfOpen.size() == MAX_SESSIONS) {
             session.refuse("the node is busy with " + MAX_SESSIONS + " sessions; try again later");
             return false;
         }
-        open++;
+        if (Collections.frequency(projectsOfOpen.values(), project) == MAX_SESSIONS_OF_PROJECT) {
+            session.refuse("the node is busy with " + MAX_SESSIONS_OF_PROJECT + " sessions, the share of one project; end one");
+            return false;
+        }
+        projectsOfOpen.put(session, project);
         var unused = session.closed().thenRun(() -> release(session));
         return true;
     }
 
     private synchronized void release(OpenSession session) {
-        open--;
+        projectsOfOpen.remove(session);
         callers.values().remove(session);
     }
 }

@@ -22,6 +22,10 @@ public interface Sessions {
      */
     Session exec(InstanceKey key, Predicate<InstanceSpec> meant, List<String> command, Optional<Terminal> terminal);
 
-    /** Lets an interactive run start its command. The session waits until it is closed, also for the run's order. */
-    Session attach(CopyId run, Optional<Terminal> terminal);
+    /**
+     * Lets an interactive run start its command. The session waits until it is closed, also for the run's order.
+     *
+     * @param project whose share of the node's sessions it takes; empty for a caller with a right on the whole cloud
+     */
+    Session attach(CopyId run, String project, Optional<Terminal> terminal);
 }

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** An interactive run that is stored. */
-record RunTarget(JobService jobs, InstanceKey key, String requestId) implements ShellTarget {
+record RunTarget(JobService jobs, InstanceKey key, String requestId, String project) implements ShellTarget {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunTarget.class);
 
@@ -31,7 +31,7 @@ record RunTarget(JobService jobs, InstanceKey key, String requestId) implements 
             return new ShellTarget.Ended(key + " has ended" + (result.error().isEmpty() ? "" : ": " + result.error()));
         }
         return found.node().isPresent()
-                ? new ShellTarget.Placed(found.node().get(), new ShellRequest.Attach(key, found.generation()))
+                ? new ShellTarget.Placed(found.node().get(), new ShellRequest.Attach(key, found.generation(), project))
                 : new ShellTarget.Pending(result.error().isEmpty() ? "" : key + " waits for a node: " + result.error());
     }
 

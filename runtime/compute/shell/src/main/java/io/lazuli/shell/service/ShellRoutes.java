@@ -47,7 +47,8 @@ public record ShellRoutes(
                 .thenCompose(run -> {
                     call.note("run " + run.number());
                     InstanceKey key = new InstanceKey(request.name(), request.role(), run.number());
-                    return relays.apply(new RunTarget(jobs, key, requestId), terminal(request.invocation()));
+                    RunTarget target = new RunTarget(jobs, key, requestId, call.admittedIn().orElse(""));
+                    return relays.apply(target, terminal(request.invocation()));
                 });
     }
 

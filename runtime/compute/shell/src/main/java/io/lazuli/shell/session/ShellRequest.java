@@ -8,7 +8,7 @@ import java.util.List;
 public sealed interface ShellRequest {
 
     /** The command of an interactive run. */
-    record Attach(InstanceKey run, long generation) implements ShellRequest {}
+    record Attach(InstanceKey run, long generation, String project) implements ShellRequest {}
 
     /** A command beside an instance. The name may have changed hands since the caller was admitted, so the node compares. */
     record Exec(InstanceKey instance, String project, long tenure, List<Long> generations, List<String> command)

@@ -83,8 +83,8 @@ final class ShellSession extends AbstractBehavior<ShellSession.Command> {
 
     private Behavior<Command> start(Sessions sessions) {
         Session opened = switch (open.request()) {
-            case ShellRequest.Attach(InstanceKey run, long generation) ->
-                    sessions.attach(new CopyId(run, generation), open.terminal());
+            case ShellRequest.Attach(InstanceKey run, long generation, String project) ->
+                    sessions.attach(new CopyId(run, generation), project, open.terminal());
             case ShellRequest.Exec exec -> sessions.exec(exec.instance(), exec::admits, exec.command(), open.terminal());
         };
         session = Optional.of(opened);

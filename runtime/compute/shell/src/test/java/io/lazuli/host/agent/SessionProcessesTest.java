@@ -105,6 +105,7 @@ class SessionProcessesTest extends ImageFixture {
 
     private static void useTerminal(SessionCaller caller) throws IOException {
         caller.type("PS1=$((6 * 7))'> '; echo private $TERM $(stty size </dev/tty)\n").expect("vt100 17 91\r\n").expect("42> ");
+        caller.type("test -c \"$(tty)\"; echo named=$?\n").expect("named=0").expect("42> ");
         caller.streams().resize(120, 40);
         caller.type("until stty size | grep ^40; do :; done\n").expect("40 120").expect("42> ");
         caller.type("sh -c 'echo $((5 * 5))!; " + ECHO + "'\n").expect("25!").type("\032").expect("42> ");
@@ -170,6 +171,17 @@ class SessionProcessesTest extends ImageFixture {
         startInstance(Place.SANDBOX);
         try (SessionCaller caller = exec("perl -e '$x = 1 x 150e6; sleep'")) {
             assertTrue(caller.exit().reason().startsWith("out of memory"), caller.exit().toString());
+        }
+    }
+
+    @Test
+    void theProcessThatEntersASandboxHasTheOomScoreOfItsInstanceToo() throws IOException {
+        startInstance(Place.SANDBOX);
+        try (SessionCaller caller = exec("cat /proc/self/oom_score_adj; exec cat")) {
+            caller.streams();
+            long outside = ProcessHandle.current().children().filter(one -> one.info().command().orElse("").endsWith("/nsenter"))
+                    .findAny().orElseThrow().pid();
+            assertEquals(Files.readString(Path.of("/proc/" + outside + "/oom_score_adj")) + "||0", caller.result());
         }
     }
 
@@ -256,7 +268,7 @@ class SessionProcessesTest extends ImageFixture {
     }
 
     private SessionCaller attach(JobProtocol.Order order, Optional<Terminal> terminal) {
-        SessionCaller caller = new SessionCaller(sessions().attach(order.spec().copy(), terminal));
+        SessionCaller caller = new SessionCaller(sessions().attach(order.spec().copy(), "", terminal));
         sync(order);
         return caller;
     }

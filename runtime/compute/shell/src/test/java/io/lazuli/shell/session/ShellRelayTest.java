@@ -32,7 +32,7 @@ class ShellRelayTest {
                     "pekko.actor.testkit.typed.single-expect-default = 60 s")));
     private static final ShellFrame INPUT = new ShellFrame.Input(new byte[1]);
     private static final ShellTarget.State PLACED =
-            new ShellTarget.Placed(KIT.system().address(), new ShellRequest.Attach(new InstanceKey("shop", "web", 1), 1));
+            new ShellTarget.Placed(KIT.system().address(), new ShellRequest.Attach(new InstanceKey("shop", "web", 1), 1, ""));
 
     private final TestProbe<ShellSupervisor.Command> supervisor = KIT.createTestProbe();
     private final TestProbe<ShellPacket> session = KIT.createTestProbe();
