@@ -163,6 +163,8 @@ public final class Main implements Runnable, GlobalOptions {
         CommandLine line = new CommandLine(this);
         all.stream().filter(command -> command.getAnnotation(Command.class).name().equals(first)).findFirst()
                 .<List<Class<?>>>map(List::of).orElse(all).forEach(line::addSubcommand);
+        // A project, a context or a directory may have the name of a command.
+        line.getCommandSpec().parser().allowSubcommandsAsOptionParameters(true);
         Failure.addJsonOption(line);
         NumberOptions.addTo(line);
         return line;

@@ -70,6 +70,11 @@ class JobCommandsTest {
     }
 
     @Test
+    void aProjectMayHaveTheNameOfACommand() {
+        assertEquals(0, lazuli("--project", "builds", "jobs", "--help"));
+    }
+
+    @Test
     void jobsTellsWhatWasMissedInTheZoneOfTheJob() {
         assertEquals(0, lazuli("jobs"));
 
