@@ -19,7 +19,6 @@ import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageFiles;
 import io.lazuli.host.room.ResourceConsumer;
 import io.lazuli.host.unsaved.WriteWatch;
-import io.lazuli.packing.ProfileWrapper;
 import io.lazuli.packing.image.ImageConfig;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -63,7 +62,8 @@ final class ImageProgram implements Program {
             ImageLaunch launch = launch(image.config(), files, admission);
             List<Integer> exposed = image.config().exposedPorts();
             expectedPorts = exposed.contains(options.webPort()) ? exposed : List.of(options.webPort());
-            profileWrapper = options.startsWithProfile() ? ProfileWrapper.WORDS : List.of();
+            profileWrapper = options.holdsApplication() ? image.config().entrypoint()
+                    : options.startsWithProfile() ? options.process().entrypoint() : List.of();
             furnish(files);
             run.volumes().attach(files, run.log());
             if (code.place().port() != 0) {
