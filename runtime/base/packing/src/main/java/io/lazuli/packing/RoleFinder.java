@@ -64,10 +64,10 @@ public final class RoleFinder {
         return builtFiles(tree, BUILD_FOLDERS);
     }
 
-    /** Those of the modules directly below the top. */
+    /** Those of the modules directly below the top. A link is no module, since each would list the same files again. */
     static List<String> builtFilesOfModules(Tree tree) {
-        return builtFiles(tree,
-                tree.list("").stream().flatMap(module -> BUILD_FOLDERS.stream().map((module + "/")::concat)).toList());
+        return builtFiles(tree, tree.list("").stream().flatMap(module -> BUILD_FOLDERS.stream().map((module + "/")::concat))
+                .filter(folder -> tree.at(folder) instanceof Item.Folder).toList());
     }
 
     private static List<String> builtFiles(Tree tree, List<String> folders) {

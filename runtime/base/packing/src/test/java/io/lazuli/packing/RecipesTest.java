@@ -15,12 +15,15 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +35,7 @@ class RecipesTest {
     @TempDir
     Path directory;
 
+    private final Map<String, String> variables = new HashMap<>();
     private Path folder;
 
     @ParameterizedTest
@@ -91,6 +95,20 @@ class RecipesTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"next.config.js=, \\r", "next.config.js=, \u0301", "Procfile=, \u0301", "pom.xml=, <!--", "package.json=, [",
+            "pyproject.toml=, a.", "pyproject.toml=, a={", "pyproject.toml=a=, [", "pyproject.toml=a=, 9"})
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void theLongestFilesAreReadOrRefused(String start, String escaped) throws Exception {
+        String part = escaped.translateEscapes();
+        String file = start + part.repeat(PackingLimits.MAX_TEXT_BYTES / part.getBytes(StandardCharsets.UTF_8).length - 9);
+        try {
+            plan(Optional.of("make"), "package.json={}", start.startsWith("next") ? "server.js=" : "uv.lock=", file + "9 = 1");
+        } catch (PackingException e) {
+            assertTrue(e.getMessage().startsWith(start.split("=", 2)[0]), e.getMessage());
+        }
+    }
+
     @Test
     void versionsAreReadFromWhatToolsPrint() {
         assertEquals(List.of("8.0"), Language.JAVA.versionsIn("Picked up JAVA_TOOL_OPTIONS: -Xss1m\njavac 1.8.0_392\n"));
@@ -110,6 +128,11 @@ class RecipesTest {
             requirements.txt=;manage.py=;shop/wsgi.py=;package.json={'scripts': {'build': 'b'}} # APPLICATION # 'node python'
             requirements.txt=;main.py=api = FastAPI();package.json={}                  # APPLICATION # main:api'
             src/A/A.csproj='Microsoft.NET.Sdk.Web';src/B/B.csproj=                     # APPLICATION # project='src/A/A.csproj'
+            package.json={'scripts': {'start': 'vite build && node .', 'build': 'b'}}  # APPLICATION # is_site='false'
+            package.json={'engines': {'pnpm': '9.x'}};pnpm-lock.yaml=;server.js=       # APPLICATION # 'pnpm@9.x'
+            package.json={'engines': {'pnpm': '>=9'}};pnpm-lock.yaml=;server.js=       # APPLICATION # 'pnpm@10'
+            package.json={'devEngines': {'packageManager': {'version': '^11'}}};pnpm-lock.yaml=;server.js= # APPLICATION # @^11'
+            package.json={};server.js=;shop.sln=;shop.njsproj=                         # APPLICATION # recipes='node'
             index.html=                                                                # SOURCE      # recipes=''
             """)
     void theFilesOfASourceChooseItsRecipe(String files, BuildOutput.Kind kind, String ofScript) throws Exception {
@@ -167,10 +190,30 @@ class RecipesTest {
         Path war = Folders.zip(directory, false, "", "WEB-INF/web.xml=");
         Path library = Folders.zip(directory, false, "", "A.class=");
 
-        Packed packed = build("cp " + war + " web/target/a.war; cp " + library + " core/target/b.jar",
+        Packed packed = build("cp " + war + " web/target/a.war; cp " + library + " core/target/b.jar; ln -s web app",
                 "web/target", "core/target");
 
         assertEquals(-1, Files.mismatch(war, packed.file()));
+    }
+
+    @Test
+    void mavensWrapperKnowsNoAddressForItsJarButTheMirror() throws Exception {
+        variables.putAll(PackageMirror.MAVEN.variables(URI.create("https://ci:secret@mirror.invalid")));
+
+        run(plan(Optional.empty(), "pom.xml=", "Procfile=web: a", "mvnw=cat .mvn/wrapper/* >seen\r\n",
+                ".mvn/wrapper/maven-wrapper.properties=wrapperUrl=a\ndistributionUrl=b\n"));
+
+        assertEquals("distributionUrl=b\n", Files.readString(folder.resolve("seen")));
+    }
+
+    @Test
+    void theToolsOfADotnetProjectAreRestoredBeforeItIsPublished() throws Exception {
+        assertTrue(Files.writeString(directory.resolve("dotnet"), "#!/bin/sh\necho $1 >>calls").toFile().setExecutable(true));
+        variables.put("PATH", directory + ":" + System.getenv("PATH"));
+
+        run(plan(Optional.empty(), "a.csproj=<OutputType>Exe<", "Procfile=web: a", ".config/dotnet-tools.json="));
+
+        assertEquals(List.of("tool", "publish"), Files.readAllLines(folder.resolve("calls")));
     }
 
     @Test
@@ -178,6 +221,7 @@ class RecipesTest {
         URI url = URI.create("https://ci:a%3Cb+%22%40@mirror.invalid/all");
 
         assertTrue(PackageMirror.MAVEN.variables(url).get("LAZULI_MAVEN_SETTINGS").contains("<password>a&lt;b+&quot;@<"));
+        assertEquals("a<b+\"@", PackageMirror.MAVEN.variables(url).get("MVNW_PASSWORD"));
         assertEquals("https://mirror.invalid/all/", PackageMirror.NPM.variables(url).get("NPM_CONFIG_REGISTRY"));
     }
 
@@ -199,6 +243,7 @@ class RecipesTest {
                 new ProcessBuilder("sh", "-c", plan.script()).directory(folder.toFile()).redirectErrorStream(true);
         Stream.of("HOME", "TMPDIR", BuildPlan.CACHE_VARIABLE)
                 .forEach(name -> script.environment().put(name, directory.toString()));
+        script.environment().putAll(variables);
         Process process = script.start();
         String log = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), log);

@@ -23,8 +23,9 @@ final class DotnetRecipe {
 
     private DotnetRecipe() {}
 
+    /** Visual Studio also writes solutions for Python and Node.js. */
     static boolean fits(SourceFiles source) {
-        return !source.search("(" + PROJECT + "|[^/]*\\.slnx?)", 1).isEmpty();
+        return !source.search("(" + PROJECT + "|[^/]*\\.slnx?)", 1).isEmpty() && fitsBelowTop(source);
     }
 
     static boolean fitsBelowTop(SourceFiles source) {

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.semver4j.Semver;
 
 /** Installs with the package manager of the source, and runs its {@code build} script. */
 final class NodeRecipe {
@@ -19,7 +20,8 @@ final class NodeRecipe {
     private static final Pattern MANAGER = Pattern.compile("(npm|pnpm|yarn)@([0-9]+\\.[0-9A-Za-z.-]+)(\\+.*)?");
     /** Such a start script serves the sources for their developer, or only the files of the build. */
     private static final Pattern SITE_SERVER = Pattern.compile("(?:^|\\s)(?:(?:react-scripts|craco|docusaurus) start"
-            + "|(?:ng|webpack|vue-cli-service) serve|astro dev|gatsby develop|webpack-dev-server|vite|parcel)(?:\\s|$)");
+            + "|(?:ng|webpack|vue-cli-service) serve|astro dev|gatsby develop|webpack-dev-server|vite|parcel)"
+            + "(?! build)(?:\\s|$)");
     /** These libraries write a server, but their starters have no start script. */
     private static final Map<String, String> SERVERS = new TreeMap<>(Map.of("nuxt", "node .output/server/index.mjs",
             "@sveltejs/adapter-node", "node build", "@astrojs/node", "node dist/server/entry.mjs"));
@@ -68,7 +70,7 @@ final class NodeRecipe {
     private boolean exportsNextSite() throws IOException, PackingException {
         List<String> configs = source.search("next\\.config\\.m?[jt]s", 1);
         return !configs.isEmpty()
-                && source.find(configs.getFirst(), "(?m)^[^/*\\n]*\\boutput: *[\"'](export)[\"']").isPresent();
+                && source.find(configs.getFirst(), "(?dm)^[^/*\\n]*(?<!\\w)output: *[\"'](export)[\"']").isPresent();
     }
 
     private ToolchainNeed need() throws IOException, PackingException {
@@ -96,12 +98,19 @@ final class NodeRecipe {
             return Manager.of(named.group(1), named.group(2));
         }
         if (source.hasAny("pnpm-lock.yaml")) {
-            Matcher lock = Pattern.compile("lockfileVersion: ['\"]?([0-9]+)").matcher(source.tree().head("pnpm-lock.yaml"));
-            return Manager.of("pnpm", PNPM_BY_LOCK_VERSION.getOrDefault(lock.find() ? lock.group(1) : "", DEFAULT_PNPM));
+            return Manager.of("pnpm", pnpmVersion());
         }
         if (source.hasAny("yarn.lock")) {
             return Manager.of("yarn", source.tree().head("yarn.lock").contains("__metadata:") ? "4" : "1");
         }
         return Manager.of("npm", "");
+    }
+
+    /** Of an open range it takes the version that fits the lock file, since the newest may need a newer Node.js. */
+    private String pnpmVersion() throws IOException {
+        Matcher lock = Pattern.compile("lockfileVersion: ['\"]?([0-9]+)").matcher(source.tree().head("pnpm-lock.yaml"));
+        String usual = PNPM_BY_LOCK_VERSION.getOrDefault(lock.find() ? lock.group(1) : "", DEFAULT_PNPM);
+        String range = json.at("/devEngines/packageManager/version").asText(json.at("/engines/pnpm").asText(""));
+        return !ToolchainNeed.isRange(range) || Semver.coerce(usual + ToolchainNeed.HIGHEST).satisfies(range) ? usual : range;
     }
 }

@@ -31,9 +31,7 @@ public enum PackageMirror {
             case PYPI -> url.getScheme().equals("http")
                     ? Map.of("PIP_INDEX_URL", url.toString(), "PIP_TRUSTED_HOST", url.getHost())
                     : Map.of("PIP_INDEX_URL", url.toString());
-            case MAVEN -> Map.of("MVNW_REPOURL", address.replaceFirst("/*$", ""), "LAZULI_MAVEN_SETTINGS",
-                    "<settings><mirrors><mirror><id>lazuli</id><mirrorOf>central</mirrorOf><url>" + xml(address)
-                            + "</url></mirror></mirrors>" + login.map(PackageMirror::mavenLogin).orElse("") + "</settings>");
+            case MAVEN -> maven(address, login);
             case NUGET -> Map.of("LAZULI_NUGET_CONFIG",
                     "<configuration><packageSources><clear/><add key=\"lazuli\" allowInsecureConnections=\"true\" value=\""
                             + xml(address) + "\"/></packageSources>" + login.map(PackageMirror::nugetLogin).orElse("")
@@ -52,6 +50,15 @@ public enum PackageMirror {
             variables.put("YARN_UNSAFE_HTTP_WHITELIST", url.getHost());
         }
         login.ifPresent(text -> variables.putAll(Map.of("YARN_NPM_AUTH_IDENT", text, "YARN_NPM_ALWAYS_AUTH", "true")));
+        return variables;
+    }
+
+    private static Map<String, String> maven(String address, Optional<String> login) {
+        Map<String, String> variables = new TreeMap<>(Map.of("MVNW_REPOURL", address.replaceFirst("/*$", ""),
+                "LAZULI_MAVEN_SETTINGS", "<settings><mirrors><mirror><id>lazuli</id><mirrorOf>central</mirrorOf><url>"
+                        + xml(address) + "</url></mirror></mirrors>" + login.map(PackageMirror::mavenLogin).orElse("")
+                        + "</settings>"));
+        login.ifPresent(text -> variables.putAll(Map.of("MVNW_USERNAME", user(text), "MVNW_PASSWORD", password(text))));
         return variables;
     }
 

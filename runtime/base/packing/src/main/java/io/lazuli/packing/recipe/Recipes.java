@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /** Chooses the recipes of a source that is not built by a Dockerfile. The command line and the nodes decide alike. */
 public final class Recipes {
 
-    private static final Pattern NODE_COMMAND = Pattern.compile("\\b(node|npm|npx|pnpm|yarn)\\b");
+    private static final Pattern NODE_COMMAND = Pattern.compile("(?<!\\w)(node|npm|npx|pnpm|yarn)(?!\\w)");
 
     private Recipes() {}
 

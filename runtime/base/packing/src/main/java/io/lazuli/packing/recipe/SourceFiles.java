@@ -17,7 +17,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the files by which a source describes itself. A missing file is an empty one. */
+/**
+ * Reads the files by which a source describes itself. A missing file is an empty one. They come from strangers, so each pattern
+ * must take linear time. Java's word boundary does not: it looks back over all combining marks.
+ */
 record SourceFiles(Tree tree) {
 
     private static final Set<String> NEVER_SEARCHED = Set.of("node_modules", "bin", "obj", "venv", "vendor");
@@ -68,7 +71,7 @@ record SourceFiles(Tree tree) {
         for (int level = 0; level < levels; level++) {
             List<String> paths = folders.stream().flatMap(folder -> tree.list(folder).stream()
                     .filter(name -> !name.startsWith(".") && !NEVER_SEARCHED.contains(name)).map(folder::concat)).toList();
-            paths.stream().filter(wanted).filter(tree::isFile).limit(MAX_FOUND).forEach(found::add);
+            paths.stream().filter(wanted).filter(tree::isFile).limit(MAX_FOUND - found.size()).forEach(found::add);
             folders = paths.stream().filter(path -> tree.isFolder(path) && tree.resolve(path).equals(Optional.of(path)))
                     .map(path -> path + "/").toList();
         }

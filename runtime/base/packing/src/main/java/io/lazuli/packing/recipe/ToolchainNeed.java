@@ -20,7 +20,7 @@ public record ToolchainNeed(Language language, String range, List<String> exclud
     private static final Pattern VERSION = Pattern.compile("[0-9]{1,6}(\\.[0-9]{1,6}){0,2}");
     private static final Pattern RANGE = Pattern.compile("(?!.*[0-9]{7})[-+0-9A-Za-z*.<>=^~| ]{1,200}");
     private static final int MAX_SHOWN_CHARS = 80;
-    private static final String HIGHEST = ".999999.999999";
+    static final String HIGHEST = ".999999.999999";
 
     public static ToolchainNeed any(Language language) {
         return new ToolchainNeed(language, "*", List.of(), "");
@@ -28,10 +28,14 @@ public record ToolchainNeed(Language language, String range, List<String> exclud
 
     /** @param written what {@code file} says */
     static ToolchainNeed of(Language language, String range, String written, String file) throws PackingException {
-        if (!RANGE.matcher(range).matches() || RangeListFactory.create(range).get().isEmpty()) {
+        if (!isRange(range)) {
             throw unreadable(language, written, file);
         }
         return new ToolchainNeed(language, range, List.of(), shown(written) + " (" + shown(file) + ")");
+    }
+
+    static boolean isRange(String text) {
+        return RANGE.matcher(text).matches() && !RangeListFactory.create(text).get().isEmpty();
     }
 
     static PackingException unreadable(Language language, String written, String file) {

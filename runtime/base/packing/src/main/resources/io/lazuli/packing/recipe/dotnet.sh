@@ -9,6 +9,7 @@ dotnet_prepare() {
 dotnet_build() {
   dotnet_project=./${PROJECT:-$dotnet_project}
   [ -f "$dotnet_project" ] || fail "name the project with --build-set PROJECT=FILE; found: ${dotnet_candidates:-no program}"
+  if [ -f .config/dotnet-tools.json ] || [ -f dotnet-tools.json ]; then step dotnet tool restore; fi
   step dotnet publish "$dotnet_project" --configuration Release -p:PublishDir=bin/publish/ -p:NuGetAudit=false
   dotnet_folder=${dotnet_project%/*}
   # The first has the addresses and paths of the build, and the second is a copy of the result.

@@ -7,15 +7,25 @@ maven_prepare() {
   # A JVM ignores HOME, and Maven's own variable cannot have a path with spaces.
   export JDK_JAVA_OPTIONS="\"-Duser.home=$HOME\" $JDK_JAVA_OPTIONS" MAVEN_USER_HOME="$cache/maven-wrapper"
   unset MAVEN_CONFIG
+  maven_wrapper=.mvn/wrapper/maven-wrapper.properties
+  if [ -n "$MVNW_REPOURL" ] && [ -f "$maven_wrapper" ]; then
+    # The wrapper would prefer this address to the mirror, and send it the mirror's password.
+    maven_filter "$maven_wrapper" sed '/^wrapperUrl/d'
+  fi
+}
+
+# maven_filter FILE COMMAND...
+maven_filter() {
+  (shift && "$@") <"$1" >"$TMPDIR/filtered"
+  cat "$TMPDIR/filtered" >"$1"
 }
 
 maven_build() {
   set -- --batch-mode --no-transfer-progress --update-snapshots -Dstyle.color=never -DskipTests package
   if ! $has_roles && grep -q quarkus pom.xml; then set -- "$@" -Dquarkus.package.jar.type=uber-jar; fi
-  if [ -f mvnw ] && [ -f .mvn/wrapper/maven-wrapper.properties ]; then
+  if [ -f mvnw ] && [ -f "$maven_wrapper" ]; then
     # A checkout on Windows may have changed the line ends.
-    tr -d '\r' <mvnw >"$TMPDIR/mvnw"
-    cat "$TMPDIR/mvnw" >mvnw
+    maven_filter mvnw tr -d '\r'
     step sh ./mvnw "$@"
   else
     has mvn || fail "the toolchain has no Maven; add Maven's wrapper to the source, or ask the cloud's owner"

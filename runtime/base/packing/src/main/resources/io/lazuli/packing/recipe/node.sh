@@ -58,7 +58,18 @@ node_lead_yarn_to_mirror() {
     /https:\/\/registry\.(yarnpkg\.com|npmjs\.org)\//g, () => process.env.NPM_CONFIG_REGISTRY.replace(/\/*$/, "/")))'
 }
 
+# pnpm 12 is one large program with five names, each of which would be a copy in the package.
+node_shrink_pnpm() (
+  cd "$tools/node/lib/node_modules/pnpm" 2>/dev/null && cmp -s pnpm pnpx || exit 0
+  rm -rf pn pnx pnpx node_modules/@pnpm/exe.*
+  printf '%s\n' '#!/bin/sh' 'exec pnpm dlx "$@"' >pnpx
+  chmod +x pnpx
+  ln -s pnpm pn
+  ln -s pnpx pnx
+)
+
 node_finish() {
+  node_shrink_pnpm
   rm -rf node_modules/.cache "$cache/next"
   [ ! -d .next/cache ] || mv .next/cache "$cache/next"
 }

@@ -6,6 +6,7 @@ python_prepare() {
   export VIRTUAL_ENV="$app/$tools/python" PIP_DISABLE_PIP_VERSION_CHECK=1 PIP_NO_INPUT=1 PIP_PROGRESS_BAR=off PYTHONUNBUFFERED=1
   # With this, compiled modules are checked by their hash. A package keeps no times.
   export SOURCE_DATE_EPOCH="${SOURCE_DATE_EPOCH:-315532800}"
+  export UV_PROJECT_ENVIRONMENT="$VIRTUAL_ENV" UV_PYTHON="$VIRTUAL_ENV" UV_LINK_MODE=copy UV_COMPILE_BYTECODE=1
   python_environment "$VIRTUAL_ENV"
   export PATH="$VIRTUAL_ENV/bin:$PATH"
 }
@@ -14,7 +15,9 @@ python_prepare() {
 python_environment() {
   if python_pip=$("$python_base" -c 'import pip; print(pip.__path__[0])' 2>/dev/null); then
     "$python_base" -m venv --without-pip "$1"
-    cp -RLp "$python_pip" "$1"/lib/python*/site-packages/
+    mkdir "$1/borrowed"
+    ln -s "$python_pip" "$1/borrowed/pip"
+    (cd "$1"/lib/python*/site-packages && echo ../../../borrowed >borrowed.pth)
     printf '%s\n' '#!/bin/sh' 'exec "${0%/*}/python3" -m pip "$@"' >"$1/bin/pip"
     chmod +x "$1/bin/pip"
     ln -s pip "$1/bin/pip3"
@@ -33,28 +36,38 @@ python_tool() {
 }
 
 python_build() {
-  python_requirements=$TMPDIR/requirements.txt
   case $python_list in
-    requirements.txt) python_requirements=requirements.txt ;;
-    pyproject.toml) printf '%s' "$python_libraries" >"$python_requirements" ;;
-    uv.lock)
-      python_tool uv
-      step uv export --quiet --frozen --no-dev --no-emit-project --no-editable --no-hashes --output-file "$python_requirements"
+    requirements.txt) step pip install -r requirements.txt ;;
+    pyproject.toml)
+      printf '%s' "$python_libraries" >"$TMPDIR/requirements.txt"
+      step pip install -r "$TMPDIR/requirements.txt"
       ;;
+    uv.lock) python_install_by_uv ;;
     Pipfile.lock)
       python_tool pipenv
-      pipenv requirements >"$python_requirements"
+      [ -z "$PIP_INDEX_URL" ] || export PIPENV_PYPI_MIRROR="$PIP_INDEX_URL"
+      step pipenv sync
       ;;
     poetry.lock)
       python_tool poetry
       step poetry install --only main --no-root --no-interaction
       ;;
   esac
-  [ ! -s "$python_requirements" ] || step pip install -r "$python_requirements"
   if $python_installs_itself; then step pip install .; fi
-  case $web_line in gunicorn* | uvicorn*) [ -e "$VIRTUAL_ENV/bin/${web_line%% *}" ] || step pip install "${web_line%% *}" ;; esac
   if $is_site && [ -f mkdocs.yml ]; then step mkdocs build; fi
   if [ -n "$python_manage" ] && [ -e "$VIRTUAL_ENV/bin/django-admin" ]; then python_collect_static_files; fi
+}
+
+# The lock file has addresses, which lead past a mirror. Its hashes keep a public library from replacing a private one.
+python_install_by_uv() {
+  python_tool uv
+  if [ -z "$PIP_INDEX_URL" ]; then
+    step uv sync --frozen --no-dev --no-install-project --no-editable --inexact
+  else
+    step uv export --quiet --frozen --no-dev --no-emit-project --no-editable --output-file "$TMPDIR/locked.txt"
+    export UV_DEFAULT_INDEX="$PIP_INDEX_URL"
+    step uv pip install --no-deps -r "$TMPDIR/locked.txt"
+  fi
 }
 
 python_collect_static_files() {
@@ -72,8 +85,11 @@ python_collect_static_files() {
 }
 
 python_finish() {
+  case $web_line in gunicorn* | uvicorn*) [ -e "$VIRTUAL_ENV/bin/${web_line%% *}" ] || step pip install "${web_line%% *}" ;; esac
   "$python_base" -I -c "$python_relocate" "$VIRTUAL_ENV"
   profile 'export PYTHONUSERBASE="$PWD/'"$tools"'/python" PYTHONUNBUFFERED="${PYTHONUNBUFFERED-1}"' \
     'export PATH="$PYTHONUSERBASE/bin:$PATH" PYTHONPATH="${PYTHONPATH:-$PWD}"'
+  # Otherwise gunicorn and uvicorn learn of HTTPS only from a gateway on loopback.
+  profile 'export FORWARDED_ALLOW_IPS="${FORWARDED_ALLOW_IPS-*}"'
   profile_listen_address
 }

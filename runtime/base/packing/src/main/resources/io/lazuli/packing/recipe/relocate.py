@@ -10,8 +10,9 @@ base = Path(sys.argv[1])
 name = "python%d.%d" % sys.version_info[:2]
 packages = base / "lib" / name / "site-packages"
 (base / "pyvenv.cfg").unlink()
-if not any(packages.glob("pip-*.dist-info")):
-    shutil.rmtree(packages / "pip", ignore_errors=True)
+if (base / "borrowed").exists():
+    shutil.rmtree(base / "borrowed")
+    (packages / "borrowed.pth").unlink()
 # The builds of Python for macOS look there.
 (base / "lib" / "python").symlink_to(name)
 
