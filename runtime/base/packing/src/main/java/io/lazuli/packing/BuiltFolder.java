@@ -36,7 +36,11 @@ public final class BuiltFolder {
             throw new PackingException("the build has removed its own folder");
         }
         BuiltFolder built = new BuiltFolder(output);
-        built.read("", DiskFolder.of(folder));
+        try {
+            built.read("", DiskFolder.of(folder, new ListingBudget()));
+        } catch (ListingBudget.ExceededException e) {
+            throw PackingException.tooLarge(e.getMessage());
+        }
         return Packer.make(scratch, built::packBy);
     }
 

@@ -17,23 +17,36 @@ import java.util.TreeMap;
 /** A folder on a disk as items. No link is followed. */
 final class DiskFolder {
 
+    /** Is told each item before a listing keeps it. */
+    interface Observer {
+        Observer NONE = (path, item) -> { };
+
+        void listed(String path, Item item) throws IOException;
+    }
+
     private final Path top;
     private final Path named;
+    private final Observer observer;
 
-    private DiskFolder(Path top, Path named) {
+    private DiskFolder(Path top, Path named, Observer observer) {
         this.top = top;
         this.named = named;
+        this.observer = observer;
     }
 
     static Item.Folder of(Path folder) throws IOException {
-        DiskFolder disk = new DiskFolder(folder.toRealPath(), folder.toAbsolutePath().normalize());
+        return of(folder, Observer.NONE);
+    }
+
+    static Item.Folder of(Path folder, Observer observer) throws IOException {
+        DiskFolder disk = new DiskFolder(folder.toRealPath(), folder.toAbsolutePath().normalize(), observer);
         return new Item.Folder(() -> disk.list(disk.top));
     }
 
     /** The file or folder to which the path leads. */
     static Item itemAt(Path path) throws IOException {
         Path real = path.toRealPath();
-        return new DiskFolder(real, path.toAbsolutePath().normalize()).item(real)
+        return new DiskFolder(real, path.toAbsolutePath().normalize(), Observer.NONE).item(real)
                 .orElseThrow(() -> new NoSuchFileException(path.toString()));
     }
 
@@ -41,7 +54,11 @@ final class DiskFolder {
         SortedMap<String, Item> items = new TreeMap<>();
         try (DirectoryStream<Path> paths = Files.newDirectoryStream(folder)) {
             for (Path path : paths) {
-                item(path).ifPresent(item -> items.put(FileNameDecoder.of(path.getFileName()), item));
+                Optional<Item> item = item(path);
+                if (item.isPresent()) {
+                    observer.listed(path.subpath(top.getNameCount(), path.getNameCount()).toString(), item.get());
+                    items.put(FileNameDecoder.of(path.getFileName()), item.get());
+                }
             }
         } catch (DirectoryIteratorException e) {
             throw e.getCause();

@@ -4,13 +4,13 @@ import io.lazuli.host.ids.IdSpace;
 import io.lazuli.host.ids.OwnedFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -113,30 +113,32 @@ public final class WorkDirectories {
 
     /** A tree may be deeper than the longest path, so its deep parts are first moved to its top. */
     private static void removeOwn(Path top) throws IOException {
-        if (unlock(top)) {
-            Deque<Path> toEmpty = new ArrayDeque<>(List.of(top));
-            while (!toEmpty.isEmpty()) {
-                Path directory = toEmpty.remove();
-                empty(directory, top, toEmpty);
-                if (!directory.equals(top)) {
-                    Files.deleteIfExists(directory);
-                }
-            }
+        boolean hasEntries = unlock(top);
+        while (hasEntries) {
+            hasEntries = empty(top, top);
         }
         Files.deleteIfExists(top);
     }
 
-    private static void empty(Path directory, Path top, Deque<Path> moved) throws IOException {
-        for (Path entry : entries(directory)) {
-            if (!unlock(entry)) {
-                Files.deleteIfExists(entry);
-            } else if (entry.toString().length() > MAX_PATH_CHARS) {
-                moved.add(Files.move(entry, top.resolve(UUID.randomUUID().toString()), StandardCopyOption.ATOMIC_MOVE));
-            } else {
-                empty(entry, top, moved);
-                Files.deleteIfExists(entry);
+    /** Returns whether it has moved anything to the top. A directory may have more names than fit into the heap. */
+    private static boolean empty(Path directory, Path top) throws IOException {
+        boolean moved = false;
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
+            for (Path entry : entries) {
+                if (!unlock(entry)) {
+                    Files.deleteIfExists(entry);
+                } else if (entry.toString().length() > MAX_PATH_CHARS && !directory.equals(top)) {
+                    Files.move(entry, top.resolve(UUID.randomUUID().toString()), StandardCopyOption.ATOMIC_MOVE);
+                    moved = true;
+                } else {
+                    moved |= empty(entry, top);
+                    Files.deleteIfExists(entry);
+                }
             }
+        } catch (DirectoryIteratorException e) {
+            throw e.getCause();
         }
+        return moved;
     }
 
     /**

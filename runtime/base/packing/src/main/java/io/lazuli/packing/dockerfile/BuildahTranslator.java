@@ -22,7 +22,7 @@ final class BuildahTranslator {
     /** Flags that cannot be translated, with the minor version of buildah that has brought them. */
     private static final Map<String, Integer> LATER_FLAGS = Map.of("--checksum", 33, "--exclude", 38, "--parents", 40);
     private static final int SHORT_DIGEST_CHARS = 16;
-    private static final int MAX_TEXT_CHARS = 4 * Dockerfile.MAX_BYTES;
+    private static final int MAX_TEXT_CHARS = 2 * Dockerfile.MAX_BYTES;
 
     private final Dockerfile file;
     private final DockerfileWords words;
@@ -64,6 +64,7 @@ final class BuildahTranslator {
             case Dockerfile.Image image -> StageScope.of(inputs.images().get(image.reference()).config());
             case Dockerfile.Stage earlier -> scopes.get(earlier.index()).copy();
         };
+        scope.checkLimits(stage.from());
         scopes.put(stage.index(), scope);
         write("FROM " + nameOf(base) + " AS " + nameOf(stage));
         declare(scope.arguments, scope.variables);
@@ -82,9 +83,7 @@ final class BuildahTranslator {
 
     private void translate(Instruction step) throws PackingException, IOException {
         track(step);
-        if (!scope.hasValidDirectory()) {
-            throw step.refusal("the working directory is too long for Linux");
-        }
+        scope.checkLimits(step);
         switch (step.keyword()) {
             case "VOLUME" -> { }
             case "RUN" -> run(step);

@@ -18,6 +18,8 @@ final class DockerfileParser {
     private static final Pattern DIRECTIVE = Pattern.compile("(?i)#\\s*+(syntax|escape|check)\\s*+=\\s*+(.+)");
     private static final Pattern STANDARD_SYNTAX = Pattern.compile("(?:^|/)docker/dockerfile(?:-upstream)?(?:[:@]|$)");
     private static final Pattern MARKER = Pattern.compile("[0-9]*+<<(-?+)([^<]*+)");
+    /** Each mount may grow by the working directory. */
+    private static final int MAX_FLAGS = 256;
 
     private final List<String> lines;
     private int next;
@@ -88,6 +90,9 @@ final class DockerfileParser {
             throw new PackingException("line " + line + ": " + ImageException.quote(first) + " is no instruction");
         }
         List<String> flags = words.stream().skip(1).takeWhile(word -> word.startsWith("--")).toList();
+        if (flags.size() > MAX_FLAGS) {
+            throw new PackingException("line " + line + ": it has more than " + MAX_FLAGS + " flags");
+        }
         int end = first.length();
         for (String flag : flags) {
             end = text.indexOf(flag, end) + flag.length();

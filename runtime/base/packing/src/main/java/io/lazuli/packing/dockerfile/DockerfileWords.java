@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 final class DockerfileWords {
 
     /** Of all values together, because each line may double one. */
-    private static final int MAX_EXPANDED_CHARS = 4 << 20;
+    private static final int MAX_EXPANDED_CHARS = Dockerfile.MAX_BYTES;
     private static final int MAX_NESTING = 16;
     private static final Pattern NAME = Pattern.compile("\\w*");
     private static final Pattern OPERATOR = Pattern.compile("(:?[-+?]|})?");
@@ -107,7 +107,7 @@ final class DockerfileWords {
                 String value = variable(depth);
                 expandedChars += value.length();
                 if (expandedChars > MAX_EXPANDED_CHARS) {
-                    throw in.refusal("the variables expand to more than " + (MAX_EXPANDED_CHARS >> 20) + " MiB");
+                    throw in.refusal("the variables expand to more than " + (MAX_EXPANDED_CHARS >> 10) + " KiB");
                 }
                 return value;
             }

@@ -1,5 +1,6 @@
 package io.lazuli.packing.dockerfile;
 
+import io.lazuli.packing.PackingException;
 import io.lazuli.packing.image.ImageConfig;
 import io.lazuli.packing.image.ImageLock;
 import java.util.HashMap;
@@ -11,6 +12,8 @@ import java.util.TreeSet;
 final class StageScope {
 
     private static final int MAX_PATH_CHARS = 4096;
+    /** Each stage has a copy of those of its base. */
+    private static final int MAX_ENTRIES = 1_000;
 
     final Map<String, String> variables = new HashMap<>();
     /** The names of those that come from {@code ARG}. A stage passes them on to the stages that are built on it. */
@@ -52,8 +55,12 @@ final class StageScope {
         directory = absolute(path);
     }
 
-    boolean hasValidDirectory() {
-        return directory.length() < MAX_PATH_CHARS;
+    void checkLimits(Instruction last) throws PackingException {
+        if (directory.length() >= MAX_PATH_CHARS) {
+            throw last.refusal("the working directory is too long for Linux");
+        } else if (variables.size() + volumes.size() > MAX_ENTRIES) {
+            throw last.refusal("the stage has more than " + MAX_ENTRIES + " variables and volumes");
+        }
     }
 
     String absolute(String path) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DockerfileTest {
@@ -93,7 +94,11 @@ class DockerfileTest {
                 Map.entry("FROM a\nCOPY <<../b c\n../b", "write COPY"),
                 Map.entry("FROM a" + "\nWORKDIR folder".repeat(999), "too long"),
                 Map.entry("FROM a\nRUN --mount=type=secret,id=a-b,required c", "--build-secret A_B="),
-                Map.entry("ARG A=a\n" + "ARG A=$A$A\n".repeat(40), "4 MiB"), Map.entry("FROM " + "${A:-".repeat(9_999), "$NAME"))
+                Map.entry("ARG A=a\n" + "ARG A=$A$A\n".repeat(40), "256 KiB"),
+                Map.entry("FROM a\nRUN " + "--mount=dst=a ".repeat(999) + "b", "256 flags"),
+                Map.entry(IntStream.range(0, 2_000).mapToObj(i -> " A" + i + "=")
+                        .collect(Collectors.joining("", "FROM a\nENV", "")), "1000 variables"),
+                Map.entry("FROM " + "${A:-".repeat(9_999), "$NAME"))
                 .forEach((text, part) -> {
                     String message = assertThrows(PackingException.class, () -> script(text), part).getMessage();
                     assertTrue(message.contains(part), message);

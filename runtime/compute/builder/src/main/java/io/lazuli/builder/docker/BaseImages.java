@@ -34,6 +34,8 @@ final class BaseImages {
             buildah rm "$trial" >/dev/null
             """;
     private static final int MAX_PROGRESS_LINES = 5;
+    /** Of all images of a build, which are in the heap together. */
+    private static final int MAX_CONFIG_CHARS = 1 << 20;
 
     private final DockerBuild cloud;
     private final Workspace workspace;
@@ -60,12 +62,18 @@ final class BaseImages {
             secret += PullApi.FOR_SEVERAL_REGISTRIES;
         }
         Map<String, BuildahInputs.LocalImage> images = new HashMap<>();
+        long configChars = 0;
         for (String reference : references) {
             Optional<String> known = inResults.contains(reference) || cached.images().isEmpty() ? Optional.empty()
                     : Optional.of(manifestOf(reference, cloud.pulls().resolve(cloud.sender(), reference, secret)))
                             .filter(cached.images()::containsKey);
             known.ifPresent(manifest -> used.images().put(manifest, cached.images().get(manifest)));
             images.put(reference, known.isPresent() ? cached.images().get(known.get()) : pull(reference, secret));
+            configChars += images.get(reference).config().toString().length();
+            if (configChars > MAX_CONFIG_CHARS) {
+                throw new BuildFailure("the variables and commands of its base images have more than "
+                        + (MAX_CONFIG_CHARS >> 20) + " MiB; use fewer images, or another than " + reference);
+            }
         }
         return images;
     }

@@ -8,6 +8,7 @@ import io.lazuli.host.image.ImageSource;
 import io.lazuli.image.pull.ImagePulls;
 import io.lazuli.image.store.ImageStore;
 import io.lazuli.packing.PackingException;
+import io.lazuli.packing.dockerfile.Dockerfile;
 import io.lazuli.packing.image.ImageException;
 import io.lazuli.packing.image.ImageLock;
 import java.io.IOException;
@@ -24,12 +25,16 @@ import java.util.Map;
 public record DockerBuild(
         ImagePulls pulls, ImageStore store, ImageSource source, ImageStore.Sender sender, String registrySecret) {
 
+    /** The targets share it equally, because all their instructions are in the heap together. */
+    private static final int MAX_ALL_DOCKERFILES_BYTES = 1 << 20;
+
     /** Returns the images by the names of their targets. It blocks. */
     public Map<String, ImageLock.Entry> run(Workspace workspace, List<BuildApi.Dockerfile> orders)
             throws IOException, PackingException, InterruptedException {
         List<DockerTarget> targets = new ArrayList<>();
         for (BuildApi.Dockerfile order : orders) {
-            targets.add(DockerTarget.read(order, workspace));
+            int maxBytes = Math.min(Dockerfile.MAX_BYTES, MAX_ALL_DOCKERFILES_BYTES / orders.size());
+            targets.add(DockerTarget.read(order, maxBytes, workspace));
         }
         try {
             return new BuildahSession(this, workspace).build(targets);

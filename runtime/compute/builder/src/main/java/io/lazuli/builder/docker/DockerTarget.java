@@ -38,15 +38,15 @@ record DockerTarget(BuildApi.Dockerfile order, Dockerfile file, StepVariables va
             + BuildahScript.DOCUMENTS + "/ignore --build-context " + BuildahScript.DOCUMENTS_CONTEXT + "="
             + BuildahScript.DOCUMENTS + " \"$@\"";
 
-    static DockerTarget read(BuildApi.Dockerfile order, Workspace workspace) throws IOException {
+    static DockerTarget read(BuildApi.Dockerfile order, int maxBytes, Workspace workspace) throws IOException {
         Path top = workspace.source().toRealPath();
         BuildContext source = new BuildContext(top);
         Path context = source.find(order.context()).filter(Files::isDirectory)
                 .orElseThrow(() -> new BuildFailure("the source has no folder " + ImageException.quote(order.context())));
         Path path = source.find(order.file()).filter(Files::isRegularFile)
                 .orElseThrow(() -> new BuildFailure("the source has no file " + ImageException.quote(order.file())));
-        if (Files.size(path) > Dockerfile.MAX_BYTES) {
-            throw refusal(order, "it has more than " + (Dockerfile.MAX_BYTES >> 10) + " KiB; move its scripts into files");
+        if (Files.size(path) > maxBytes) {
+            throw refusal(order, "it has more than " + (maxBytes >> 10) + " KiB; move its scripts into files");
         }
         Map<String, String> arguments = new HashMap<>(order.args());
         arguments.putAll(workspace.job().settings());

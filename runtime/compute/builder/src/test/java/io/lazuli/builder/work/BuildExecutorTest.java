@@ -57,6 +57,16 @@ class BuildExecutorTest {
     }
 
     @Test
+    void aHugeResultIsRefusedUnreadAndADeepOneIsRemoved() throws Exception {
+        BuildNode node = new BuildNode(directory, "");
+        String command = "mkdir -p " + "folder/".repeat(110) + " && dd if=/dev/null of=sparse bs=1048576 seek=30000";
+
+        assertFails("a build can leave", node.run(job(false), Map.of("Procfile", "web: true"),
+                workspace -> NodeBuild.run(workspace, workspace.plan(Optional.of(command)))));
+        assertEquals(List.of(), node.files("trash"));
+    }
+
+    @Test
     void aBuildGetsOnlyWhatIsMarkedAndItsLogShowsNoSecret() throws Exception {
         BuildNode node = new BuildNode(directory, "");
         MirrorAccess mirrors = MirrorAccess.of(Map.of(PackageMirror.GO, URI.create("https://me:pa%24sword@mirror.invalid/go")));
