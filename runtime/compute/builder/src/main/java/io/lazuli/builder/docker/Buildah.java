@@ -1,5 +1,6 @@
 package io.lazuli.builder.docker;
 
+import io.lazuli.host.ids.IdSpace;
 import io.lazuli.kernel.ids.SystemTool;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,6 +34,9 @@ public record Buildah(Path program, int minorVersion) {
         if (minor < MIN_MINOR_VERSION) {
             throw new IOException(program + " has another version than Dockerfiles need; install buildah 1." + MIN_MINOR_VERSION
                     + " or a later 1.x");
+        }
+        if (!IdSpace.get().hasSubordinateIds()) {
+            throw new IOException("Dockerfiles need subordinate ids: " + IdSpace.get().problem());
         }
         return new Buildah(Path.of(program).toRealPath(), minor);
     }

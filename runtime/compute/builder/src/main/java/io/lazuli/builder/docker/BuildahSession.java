@@ -58,9 +58,6 @@ final class BuildahSession {
 
     Map<String, ImageLock.Entry> build(List<DockerTarget> targets)
             throws IOException, PackingException, ImageException, InterruptedException {
-        if (!IdSpace.get().hasSubordinateIds()) {
-            workspace.say("Warning: all steps run as root, which also owns the files that they make: " + IdSpace.get().problem());
-        }
         Map<String, BuildahInputs.LocalImage> images = provideImages(targets);
         List<BuildahScript> scripts = new ArrayList<>();
         for (DockerTarget target : targets) {

@@ -4,7 +4,6 @@ import io.lazuli.api.build.BuildApi;
 import io.lazuli.builder.work.BuildFailure;
 import io.lazuli.builder.work.Workspace;
 import io.lazuli.host.ImageSupport;
-import io.lazuli.host.ids.IdSpace;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.dockerfile.BuildahInputs;
 import io.lazuli.packing.dockerfile.BuildahScript;
@@ -53,8 +52,7 @@ record DockerTarget(BuildApi.Dockerfile order, Dockerfile file, StepVariables va
         try {
             Dockerfile file = new Dockerfile(new String(Files.readAllBytes(path), StandardCharsets.UTF_8), order.stage(),
                     arguments, ImageSupport.UNTRIED.architecture());
-            StepVariables variables = new StepVariables(
-                    file, workspace.job().secrets(), workspace.mirrorVariables(), IdSpace.get().hasSubordinateIds());
+            StepVariables variables = new StepVariables(file, workspace.job().secrets(), workspace.mirrorVariables());
             return new DockerTarget(order, file, variables, context, SOURCE + "/" + top.relativize(context));
         } catch (PackingException e) {
             throw refusal(order, e.getMessage());

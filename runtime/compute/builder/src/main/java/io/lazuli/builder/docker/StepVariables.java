@@ -14,13 +14,11 @@ import java.util.TreeSet;
  */
 final class StepVariables {
 
-    private static final String APT_SETTINGS = "LAZULI_APT_SETTINGS";
     /** By the variables that have their texts. */
     private static final Map<String, ToolFile> FILES = Map.of(
             "LAZULI_NPMRC", new ToolFile("/dev/shm/npmrc", "NPM_CONFIG_GLOBALCONFIG", ""),
             "LAZULI_MAVEN_SETTINGS", new ToolFile("/dev/shm/settings.xml", "MAVEN_ARGS", "--global-settings "),
-            "LAZULI_NUGET_CONFIG", new ToolFile("/dev/shm/nuget.config", "NUGET_MIRROR_CONFIG", ""),
-            APT_SETTINGS, new ToolFile("/dev/shm/apt.conf", "APT_CONFIG", ""));
+            "LAZULI_NUGET_CONFIG", new ToolFile("/dev/shm/nuget.config", "NUGET_MIRROR_CONFIG", ""));
 
     final Map<String, String> environment = new TreeMap<>();
     final List<String> options = new ArrayList<>();
@@ -34,7 +32,7 @@ final class StepVariables {
     /** @param variable leads the tool to the file; its value is the prefix and the path */
     private record ToolFile(String path, String variable, String prefix) {}
 
-    StepVariables(Dockerfile file, Map<String, String> secrets, Map<String, String> mirrors, boolean subordinateIds) {
+    StepVariables(Dockerfile file, Map<String, String> secrets, Map<String, String> mirrors) {
         this.file = file;
         file.arguments().forEach((name, value) -> options.add("--build-arg=" + name + "=" + value));
         secrets.forEach((name, value) -> {
@@ -43,10 +41,6 @@ final class StepVariables {
             options.add("--secret=id=" + name + ",env=" + carrier);
         });
         mirrors.forEach(this::offer);
-        if (!subordinateIds) {
-            // apt checks that it has really changed its user.
-            offer(APT_SETTINGS, "APT::Sandbox::User \"root\";");
-        }
     }
 
     /** A Dockerfile that declares the name has its own use for it, and may copy it into the image. */

@@ -220,23 +220,26 @@ class DockerBuildTest {
 
     @Test
     @Needs(Prerequisite.MOUNTS)
-    void aNodeThatIsNotRootBuildsWithAndWithoutSubordinateIds(@TempDir Path with, @TempDir Path without) throws Exception {
+    void aNodeThatIsNotRootBuildsOnlyWithSubordinateIds(@TempDir Path with, @TempDir Path without) throws Exception {
         new JvmOfUser(65_534, List.of("200000:65536")).run(with, DockerBuildTest.class, "buildAsThisUser");
         new JvmOfUser(65_534, List.of()).run(without, DockerBuildTest.class, "buildAsThisUser");
     }
 
     static void buildAsThisUser(Path home) throws Exception {
-        boolean hasIds = Files.size(Path.of("/etc/subuid")) > 0;
         DockerNode own = new DockerNode(home, "");
+        if (Files.size(Path.of("/etc/subuid")) == 0) {
+            assertHas(Buildah.problem(), "usermod");
+            assertHas(own.run(FROM), "need subordinate ids");
+            return;
+        }
         own.images.registry.get("busybox").layer(new TestTar().owner(7, 8).file("old/gone", ""));
         Map<String, String> files = own.filesOf(own.build(FROM + """
                 RUN rm -r /old && mkdir /app && chown app /app && { unshare -U true || echo refused >/nested; }
                 USER app
                 RUN id -u >/app/user
                 """));
-        assertEquals(hasIds ? "101:102 101" : "0:0 0", files.get("app/user"));
+        assertEquals("101:102 101", files.get("app/user"));
         assertTrue(files.keySet().containsAll(List.of(".wh.old", "nested")), files.toString());
-        assertEquals(!hasIds, own.log().contains("Warning: all steps run as root"), own.log());
     }
 
     @Test

@@ -64,6 +64,9 @@ public final class Container implements AutoCloseable {
 
     /** Gives it the further rights that buildah needs. To be called before the start. */
     public void allowImageBuilds() {
+        if (!IdSpace.get().hasSubordinateIds()) {
+            throw new IllegalStateException("a container whose root is the node's user gets no further rights");
+        }
         buildsImages = true;
     }
 

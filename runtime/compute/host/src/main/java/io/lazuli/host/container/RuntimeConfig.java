@@ -31,9 +31,6 @@ record RuntimeConfig(ImageLaunch launch, ImageUser user, boolean subordinateIds,
     /** They look absent, so that libraries fall back. A filter cannot read the flags of {@code clone3}. */
     private static final List<String> ABSENT_CALLS = List.of("add_key", "bpf", "clone3", "io_uring_enter", "io_uring_register",
             "io_uring_setup", "keyctl", "perf_event_open", "request_key", "syslog", "userfaultfd");
-    /** In a build with only one id they do nothing and succeed, so that packages can be installed. */
-    private static final List<String> ID_CALLS = List.of("chown", "fchown", "fchownat", "lchown", "setgid", "setgroups",
-            "setregid", "setresgid", "setresuid", "setreuid", "setuid");
     private static final int EPERM = 1;
     private static final int ENOSYS = 38;
     private static final long CLONE_NEWUSER = 0x10000000;
@@ -109,9 +106,6 @@ record RuntimeConfig(ImageLaunch launch, ImageUser user, boolean subordinateIds,
         if (buildsImages) {
             rules.add(refusal("clone", CLONE_FLAGS_INDEX, CLONE_NEWCGROUP, CLONE_NEWCGROUP));
             rules.add(refusal("unshare", 0, CLONE_NEWCGROUP, CLONE_NEWCGROUP));
-        }
-        if (buildsImages && !subordinateIds) {
-            rules.add(Map.of("names", ID_CALLS, "action", "SCMP_ACT_ERRNO", "errnoRet", 0));
         }
         return Map.of("defaultAction", "SCMP_ACT_ALLOW", "syscalls", rules);
     }
