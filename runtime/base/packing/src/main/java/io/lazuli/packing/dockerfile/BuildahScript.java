@@ -11,9 +11,11 @@ import java.util.Set;
  *
  * @param documents the here-documents, by their paths below {@link #DOCUMENTS}
  * @param volumes of the result. The text has none, because buildah would drop what later steps write to them
+ * @param ports those of TCP that the Dockerfile itself exposes, in ascending order
  * @param notes sentences for people
  */
-public record BuildahScript(String text, Map<String, String> documents, Set<String> volumes, List<String> notes) {
+public record BuildahScript(
+        String text, Map<String, String> documents, Set<String> volumes, List<Integer> ports, List<String> notes) {
 
     /** Each step sees the {@code /dev} of buildah, so this leaves no mount point in the image. */
     public static final String DOCUMENTS = "/dev/lazuli";

@@ -54,7 +54,7 @@ final class BuildahTranslator {
         }
         inputs.secrets().stream().filter(file::declares).forEach(name -> notes.add(name + " is a secret, which no ARG gets;"
                 + " write RUN --mount=type=secret,id=" + name + ",env=" + name + " before the command that needs it."));
-        return new BuildahScript(text.toString(), documents, scope.volumes, List.copyOf(notes));
+        return new BuildahScript(text.toString(), documents, scope.volumes, List.copyOf(scope.ports), List.copyOf(notes));
     }
 
     private void begin(Dockerfile.Stage stage) throws PackingException {
@@ -96,6 +96,7 @@ final class BuildahTranslator {
         switch (step.keyword()) {
             case "ARG" -> file.valuesOf(step, scope.variables).forEach(scope::setArgument);
             case "ENV" -> environment(step).forEach(scope::setEnvironment);
+            case "EXPOSE" -> scope.expose(expand(step, step.arguments()));
             case "WORKDIR" -> scope.enter(expand(step, step.arguments()));
             case "VOLUME" -> {
                 for (String word : step.execForm().orElse(words.of(step))) {

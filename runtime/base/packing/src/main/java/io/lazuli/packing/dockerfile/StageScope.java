@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** What the steps of a stage have set so far. */
 final class StageScope {
@@ -14,11 +15,14 @@ final class StageScope {
     private static final int MAX_PATH_CHARS = 4096;
     /** Each stage has a copy of those of its base. */
     private static final int MAX_ENTRIES = 1_000;
+    private static final Pattern TCP_PORT = Pattern.compile("(?i)(?<![^\\s:])([0-9]{1,5})(-[0-9]+)?(/tcp)?(?!\\S)");
 
     final Map<String, String> variables = new HashMap<>();
     /** The names of those that come from {@code ARG}. A stage passes them on to the stages that are built on it. */
     final Set<String> arguments = new TreeSet<>();
     final Set<String> volumes = new TreeSet<>();
+    /** Those of TCP that {@code EXPOSE} names, without those of the base image. */
+    final Set<Integer> ports = new TreeSet<>();
     private String directory = "/";
 
     static StageScope of(ImageConfig image) {
@@ -34,6 +38,7 @@ final class StageScope {
         scope.variables.putAll(variables);
         scope.arguments.addAll(arguments);
         scope.volumes.addAll(volumes);
+        scope.ports.addAll(ports);
         scope.directory = directory;
         return scope;
     }
@@ -51,6 +56,11 @@ final class StageScope {
         variables.put(name, value);
     }
 
+    /** Of a range, the first port counts. */
+    void expose(String words) {
+        TCP_PORT.matcher(words).results().forEach(port -> ports.add(Integer.valueOf(port.group(1))));
+    }
+
     void enter(String path) {
         directory = absolute(path);
     }
@@ -58,8 +68,8 @@ final class StageScope {
     void checkLimits(Instruction last) throws PackingException {
         if (directory.length() >= MAX_PATH_CHARS) {
             throw last.refusal("the working directory is too long for Linux");
-        } else if (variables.size() + volumes.size() > MAX_ENTRIES) {
-            throw last.refusal("the stage has more than " + MAX_ENTRIES + " variables and volumes");
+        } else if (variables.size() + volumes.size() + ports.size() > MAX_ENTRIES) {
+            throw last.refusal("the stage has more than " + MAX_ENTRIES + " variables, volumes and ports");
         }
     }
 

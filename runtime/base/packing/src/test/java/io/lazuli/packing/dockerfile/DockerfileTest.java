@@ -78,6 +78,20 @@ class DockerfileTest {
     }
 
     @Test
+    void thePortsAreThoseOfTheStagesThatMakeTheResult() throws Exception {
+        assertEquals(List.of(81, 90, 8081), script("""
+                FROM a AS tool
+                EXPOSE 1
+                FROM a AS base
+                ENV P=8081
+                EXPOSE $P 53/udp
+                FROM base
+                COPY --from=tool b c
+                EXPOSE "81/TCP" 90-92
+                """).ports());
+    }
+
+    @Test
     void aSecretThatNoStepGetsIsNamed() throws Exception {
         assertEquals(2, script("FROM a\nARG TOKEN\nRUN --mount=type=secret,id=other b").notes().size());
     }

@@ -102,6 +102,9 @@ final class BuildahSession {
         ImageExport.Stored stored =
                 new ImageExport(cloud.store(), cloud.sender(), workspace, sandbox).export(tag, script.volumes(), known);
         resultLayers.putAll(stored.layers());
-        return stored.entry();
+        ImageLock.Entry image = stored.entry();
+        // A Dockerfile cannot take back the ports of its base, so its own tell where the application listens.
+        List<Integer> own = script.ports().stream().filter(image.exposedPorts()::contains).toList();
+        return own.isEmpty() ? image : new ImageLock.Entry(image.digest(), image.manifests(), image.volumes(), own);
     }
 }
