@@ -25,8 +25,12 @@ import org.slf4j.LoggerFactory;
 /** Takes the targets of one build through buildah. For the build's thread; blocks. */
 final class BuildahSession {
 
-    /** Removes the images whose ids begin with no argument. Removing one may take its parents along, so rmi may miss those. */
+    /**
+     * Removes the containers of stopped builds, and the images whose ids begin with no argument. Removing one may take its
+     * parents along, so rmi may miss those.
+     */
     private static final String PRUNE = """
+            buildah rm --all
             unused=
             for id in $(buildah images --all --quiet --no-trunc); do
               id=${id#sha256:}

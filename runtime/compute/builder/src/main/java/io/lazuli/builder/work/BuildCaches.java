@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The caches of a node between builds. A build moves its cache into its own directory, and moves it back only if its tools have
- * ended by themselves. So a cache that a kill may have damaged goes with the build's other files. Any thread; blocks.
+ * The caches of a node between builds. A build moves its cache into its own directory, and moves it back when its processes
+ * have ended. So after a crash the cache goes with the build's other files. Any thread; blocks.
  */
 final class BuildCaches {
 
@@ -84,8 +84,7 @@ final class BuildCaches {
     }
 
     /** Keeps a cache for the next build, unless it is too large or suspect. */
-    synchronized void giveBack(Lease lease, long bytes, boolean succeeded, Consumer<String> log) throws IOException {
-        int failures = succeeded ? 0 : lease.failures() + 1;
+    synchronized void giveBack(Lease lease, long bytes, int failures, Consumer<String> log) throws IOException {
         if (bytes > limits.cacheBytes()) {
             log.accept("The cache is not kept: it has " + Sizes.format(bytes) + ", and lazuli.builds.cache.max-size is "
                     + Sizes.format(limits.cacheBytes()) + ".");

@@ -33,16 +33,12 @@ final class BuildProcesses {
     private static final long POLL_MILLIS = 50;
     /** For the rest of the output, after all processes have ended. */
     private static final long OUTPUT_TIMEOUT_MILLIS = 10_000;
-    /** A shell gives this plus the number of the signal that has killed its command. */
-    private static final int SIGNAL_BASE = 128;
-    private static final int MAX_SIGNAL = 31;
 
     private final HostParts host;
     private final InstanceKey key;
     private final int memoryMib;
     private final Cancellation cancellation;
     private final List<Container> containers = new ArrayList<>();
-    private boolean killed;
     private boolean stuck;
 
     BuildProcesses(HostParts host, InstanceKey key, int memoryMib, Cancellation cancellation) {
@@ -118,17 +114,12 @@ final class BuildProcesses {
 
     private void await(Process leader) throws InterruptedException {
         boolean ended = false;
-        try {
-            while (!ended && cancellation.reason().isEmpty()) {
-                ended = leader.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
-            }
-        } finally {
-            killed |= !ended || (leader.exitValue() > SIGNAL_BASE && leader.exitValue() <= SIGNAL_BASE + MAX_SIGNAL);
+        while (!ended && cancellation.reason().isEmpty()) {
+            ended = leader.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
     private int finish(Process leader, Thread copier) throws IOException, InterruptedException {
-        killed |= cancellation.reason().isPresent();
         if (stuck) {
             throw new IOException("its processes do not end");
         }
@@ -151,10 +142,5 @@ final class BuildProcesses {
     boolean endAll() {
         List.copyOf(containers).forEach(this::end);
         return !stuck;
-    }
-
-    /** Whether a tool may have been cut off in the middle of a write. */
-    boolean anyWasKilled() {
-        return killed;
     }
 }

@@ -202,16 +202,17 @@ public final class Workspace {
         return processes;
     }
 
-    /** Ends what still runs, and keeps the cache if it can be trusted. */
+    /** Ends what still runs, and keeps the cache unless the build has exceeded a limit. */
     void close(boolean succeeded) {
         boolean ended = processes.endAll();
         network.ifPresent(NetworkNamespace::close);
         if (!ended) {
             WorkDirectories.hold(directory);
-        } else if (cache.isPresent() && !processes.anyWasKilled()
-                && cancellation.reason().orElse(Cancellation.STOPPED).equals(Cancellation.STOPPED)) {
+        } else if (cache.isPresent() && cancellation.reason().orElse(Cancellation.STOPPED).equals(Cancellation.STOPPED)) {
             try {
-                executor.caches().giveBack(cache.get(), DiskGuard.bytesBelow(cache.get().directory()), succeeded, log::write);
+                // A stop tells nothing about the cache.
+                int failures = succeeded ? 0 : cache.get().failures() + (isAborted() ? 0 : 1);
+                executor.caches().giveBack(cache.get(), DiskGuard.bytesBelow(cache.get().directory()), failures, log::write);
             } catch (IOException e) {
                 LOG.warn("The cache of {} is not kept: {}", job, e.toString());
             }

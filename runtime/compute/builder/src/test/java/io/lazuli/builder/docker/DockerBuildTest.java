@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.build.BuildApi;
 import io.lazuli.builder.work.BuildFailure;
+import io.lazuli.builder.work.BuildOutcome;
 import io.lazuli.builder.work.MirrorAccess;
 import io.lazuli.host.ids.IdSpace;
 import io.lazuli.host.ids.OwnedFiles;
@@ -30,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -146,6 +148,24 @@ class DockerBuildTest {
         node.images.blobs.clear();
         assertFiles(node.build(dockerfile), Map.of("app/installed", "0:0 ab"));
         assertEquals(1, inCache("-name", "installed").lines().count(), "old layers are pruned");
+    }
+
+    @Test
+    void aStoppedBuildLeavesOnlyItsFinishedStepsToTheNext() throws Exception {
+        String first = FROM + "RUN echo 1 >/whole\n";
+        node.stopAt = Optional.of("waiting");
+        assertEquals(new BuildOutcome.Stopped<>(), node.run(first + "RUN touch /half; echo waiting; sleep 600"));
+
+        assertFiles(node.build(first + "RUN cp /whole /copy"), Map.of("copy", "0:0 1"));
+        assertHas(node.log(), "--> Using cache");
+        assertEquals("", inCache("-name", "half"));
+    }
+
+    @Test
+    void thePortsOfTheBaseCountOnlyIfTheDockerfileHasNone() throws Exception {
+        node.images.registry.get("busybox").set("ExposedPorts", "{\"5432/tcp\": {}}");
+        assertEquals(List.of(8081), node.build(FROM + "EXPOSE 8081").exposedPorts());
+        assertEquals(List.of(5432), node.build(FROM).exposedPorts());
     }
 
     private String inCache(String... expression) throws IOException {

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -35,6 +36,8 @@ final class DockerNode {
     final Map<String, String> files = new HashMap<>();
     final Map<String, String> settings = new HashMap<>();
     final Map<String, String> secrets = new HashMap<>();
+    /** A line of the log. */
+    Optional<String> stopAt = Optional.empty();
     MirrorAccess mirrors = MirrorAccess.NONE;
     List<BuildApi.Dockerfile> targets = List.of(new BuildApi.Dockerfile("web", ".", "Dockerfile", "", Map.of()));
 
@@ -51,8 +54,13 @@ final class DockerNode {
         Stream.of(images.pulled, images.fetched, images.sent).forEach(List::clear);
         files.put("Dockerfile", dockerfile);
         DockerBuild build = new DockerBuild(images, images, images, new ImageStore.Sender(Caller.ADMIN, "default"), "login");
-        return node.run(new BuildJob(Tenancy.DEFAULT, 1, "shop", 0, 1, settings, secrets, mirrors, false), files,
-                workspace -> build.run(workspace, targets));
+        CompletableFuture<Void> stop = new CompletableFuture<>();
+        node.log.clear();
+        return node.executor.run(new BuildJob(Tenancy.DEFAULT, 1, "shop", 0, 1, settings, secrets, mirrors, false),
+                node.source(files), line -> {
+                    node.log.add(line);
+                    stopAt.filter(line::equals).ifPresent(found -> stop.complete(null));
+                }, stop, workspace -> build.run(workspace, targets));
     }
 
     Map<String, ImageLock.Entry> buildAll(String dockerfile) throws Exception {

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +52,7 @@ class BuildCachesTest {
     void aCacheOutlastsItsNodeButNotABootOfTheMachine() throws Exception {
         UUID boot = UUID.randomUUID();
         BuildCaches.Lease lease = caches(boot).take(JOB, "node", directory.resolve("lease"), node.log::add);
-        caches(boot).giveBack(lease, 1, true, node.log::add);
+        caches(boot).giveBack(lease, 1, 0, node.log::add);
 
         caches(boot).evict(0);
         assertEquals(1, node.files("caches").size());
@@ -83,6 +84,18 @@ class BuildCachesTest {
             BuildExecutorTest.assertFails("code 2", node.script(BuildNode.job(false), "exit 2"));
             assertEquals(kept, node.files("caches").size());
         }
+    }
+
+    @Test
+    void aStopCountsNeitherAsAFailureNorAsASuccess() throws Exception {
+        node.script(JOB, "exit 2");
+        node.script(JOB, "exit 2");
+        CompletableFuture<Void> stop = new CompletableFuture<>();
+        node.script(JOB, "sleep 600", line -> stop.complete(null), stop);
+        assertEquals(1, node.files("caches").size());
+
+        node.script(JOB, "exit 2");
+        assertEquals(List.of(), node.files("caches"));
     }
 
     @Test

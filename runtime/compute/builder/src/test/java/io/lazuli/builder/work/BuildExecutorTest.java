@@ -119,7 +119,7 @@ class BuildExecutorTest {
     }
 
     @Test
-    void aSuccessorStartsWithoutTheCacheOfTheBuildThatWasStopped() throws Exception {
+    void aSuccessorGetsTheCacheOfTheBuildThatWasStopped() throws Exception {
         BuildNode node = new BuildNode(directory, "");
         CompletableFuture<Void> stop = new CompletableFuture<>();
         try (ExecutorService threads = Executors.newSingleThreadExecutor()) {
@@ -127,7 +127,7 @@ class BuildExecutorTest {
                     line -> Optional.of(line).filter("on"::equals).ifPresent(on -> stop.complete(null)), stop));
             stop.get();
 
-            assertEquals(DONE, node.script(job(false), "test ! -e \"$LAZULI_CACHE_DIR/half\""));
+            assertEquals(DONE, node.script(job(false), "test -e \"$LAZULI_CACHE_DIR/half\""));
             assertEquals(new BuildOutcome.Stopped<>(), first.get());
         }
     }
