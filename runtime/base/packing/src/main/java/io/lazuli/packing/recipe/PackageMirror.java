@@ -43,7 +43,7 @@ public enum PackageMirror {
     private static Map<String, String> npm(String address, URI url, Optional<String> login) {
         String scope = address.substring(address.indexOf("//"));
         String credentials = login.map(text -> Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)))
-                .map(encoded -> "\n" + scope + ":_auth=" + encoded + "\n" + scope + ":always-auth=true").orElse("");
+                .map(encoded -> "\n" + scope + ":_auth=" + encoded).orElse("");
         Map<String, String> variables = new TreeMap<>(Map.of("NPM_CONFIG_REGISTRY", address,
                 "YARN_NPM_REGISTRY_SERVER", address, "LAZULI_NPMRC", "registry=" + address + credentials));
         if (url.getScheme().equals("http")) {

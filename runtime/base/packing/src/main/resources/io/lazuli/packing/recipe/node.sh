@@ -8,7 +8,7 @@ node_prepare() {
   case $build_command in '' | *"$node_manager"*) node_install_manager ;; esac
   if [ -d "$cache/next" ] && [ ! -e .next ]; then
     mkdir .next
-    mv "$cache/next" .next/cache
+    cp -Rp "$cache/next" .next/cache
   fi
 }
 
@@ -53,6 +53,8 @@ node_install() (
 # Yarn 1 takes the addresses in its lock file as they are.
 node_lead_yarn_to_mirror() {
   [ -n "$NPM_CONFIG_REGISTRY" ] || return 0
+  # Without this key it sends no password, and npm warns of it.
+  sed -n 's/:_auth=.*/:always-auth=true/p' "$HOME/.npmrc" >"$TMPDIR/npmrc" 2>/dev/null && cat "$TMPDIR/npmrc" >>"$HOME/.npmrc"
   home_file .yarnrc "registry \"$NPM_CONFIG_REGISTRY\""
   [ ! -f yarn.lock ] || node -e 'fs.writeFileSync("yarn.lock", fs.readFileSync("yarn.lock", "utf8").replace(
     /https:\/\/registry\.(yarnpkg\.com|npmjs\.org)\//g, () => process.env.NPM_CONFIG_REGISTRY.replace(/\/*$/, "/")))'

@@ -119,7 +119,7 @@ final class Application implements AutoCloseable {
     private void planBuild(SourceFolder source, ImageApplication.DefaultName target, BuildConfig remembered)
             throws IOException, PackingException {
         if (!flags.asksForBuild() && !remembered.build()) {
-            console.note(label() + " needs a build. The deployment remembers that until --no-build.");
+            console.note("The folder needs a build. The deployment remembers that until --no-build.");
             RoleFinder.composeAdvice(source.outline()).ifPresent(advice -> console.note("lazuli: warning: " + advice));
         }
         if (flags.declinesHeroku()) {
