@@ -10,13 +10,13 @@ import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -41,9 +41,7 @@ class FreshCloneIT {
 
     @AutoClose
     private static SealedMachine machine;
-    /** The mirror ends with its input. */
-    @AutoClose
-    private static OutputStream mirrorInput;
+    private static Process mirror;
     private static String searchPath;
 
     @RegisterExtension
@@ -59,9 +57,8 @@ class FreshCloneIT {
         String home = machine.home().toString();
         assertEquals(0, new ProcessBuilder("cp", "-r", "src/test/resources/builds", "src/test/resources/images", home)
                 .start().waitFor());
-        Process mirror = new ProcessBuilder("/usr/bin/python3", home + "/builds/mirror.py", "sh", home + "/enter", "0")
+        mirror = new ProcessBuilder("/usr/bin/python3", home + "/builds/mirror.py", "sh", home + "/enter", "0")
                 .redirectError(machine.home().resolve("mirror.log").toFile()).start();
-        mirrorInput = mirror.getOutputStream();
         assertEquals("ready", mirror.inputReader().readLine());
         machine.runAsRoot("sh", "-c",
                 "echo 65534:200000:65536 > ids && mount --bind ids /etc/subuid && mount --bind ids /etc/subgid");
@@ -72,20 +69,25 @@ class FreshCloneIT {
         }
     }
 
+    @AfterAll
+    static void stopMirror() {
+        Optional.ofNullable(mirror).ifPresent(Process::destroy);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"npm", "pnpm", "yarn", "berry"})
-    void eachPackageManagerInstallsBuildsAndStarts(String name) throws IOException {
+    void eachPackageManagerInstallsBuildsAndStarts(String name) {
         cloneAndDeploy(name, "", "production 1m 1.2.3");
     }
 
     @Test
-    void flaskNeedsNoProcfileAndRunsWithItsOwnLibraries() throws IOException {
+    void flaskNeedsNoProcfileAndRunsWithItsOwnLibraries() {
         cloneAndDeploy("flask", "", "/.lazuli-tools/python/");
     }
 
     @Test
     @Tag("long")
-    void ofAViteSiteOnlyTheOutputIsPublished() throws IOException {
+    void ofAViteSiteOnlyTheOutputIsPublished() {
         cloneAndDeploy("vite", "", "/assets/index-");
 
         for (String source : List.of("package.json", "src/main.js", "service.conf")) {
@@ -157,7 +159,7 @@ class FreshCloneIT {
         assertTrue(machine.lazuli("exec dockerfile/web/0 -- env").contains("DYNO=web.1"));
     }
 
-    private static void cloneAndDeploy(String name, String flags, String answer) throws IOException {
+    private static void cloneAndDeploy(String name, String flags, String answer) {
         machine.run("env", searchPath, "bash", "builds/clone", name);
 
         deploy(name, flags, answer, "first");
@@ -172,13 +174,13 @@ class FreshCloneIT {
         deploy(name, "", "changed", "second");
     }
 
-    private static void deploy(String name, String flags, String answer, String which) throws IOException {
+    private static void deploy(String name, String flags, String answer, String which) {
         long startNanos = System.nanoTime();
         String log = machine.run("sh", "-c", "cd " + name + " && lazuli deploy ." + flags + " 2>&1");
         String page = get(name, "");
         System.out.printf("%s: %s deploy answers after %d s%n", name, which,
                 TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
-        Files.writeString(machine.home().resolve(name + "-" + which + ".log"), log);
+        System.out.println(log);
         assertTrue(page.contains(answer) && page.endsWith("200"), page);
         assertFalse(log.contains(MIRROR_PASSWORD), log);
     }
