@@ -39,8 +39,7 @@ public final class BuildClient {
             BuildApi.Build build = Interruption.guard(() -> follow(start, source, digest, progress), this::stop);
             unfinished = Optional.empty();
             if (!build.hasSucceeded()) {
-                throw new CliException("build " + BuildText.outcome(build) + "\nNothing was deployed."
-                        + (build.state().equals("Lost") ? " Give the command again." : ""));
+                throw new CliException("build " + BuildText.outcome(build) + "\nNothing was deployed.");
             }
             console.print("Build " + BuildText.outcome(build) + ".");
             build.result().notes().forEach(console::note);
