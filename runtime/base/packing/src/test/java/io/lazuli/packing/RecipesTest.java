@@ -148,6 +148,7 @@ class RecipesTest {
             requirements.txt=;tool.py=                                 # add a Procfile
             pyproject.toml=[project                                    # pyproject.toml is no valid TOML in line 1
             package.json={'engines': {'node': 'newest'}}               # package.json asks for Node.js 'newest'
+            requirements.txt=;.python-version=3,12                     # .python-version asks for Python '3,12'
             a.csproj=<OutputType>Exe</><TargetFramework>net48</        # a.csproj is for net48
             service.conf=build = [make]                                # 'build' must be one command
             """)

@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 /** Finds the version of Python that a source asks for. It reads the specifiers of PEP 440 and those of Poetry. */
 final class PythonVersions {
 
-    private static final Pattern PINNED = Pattern.compile("(?i)(?:c?python[-@]?)?([0-9]+(?:\\.[0-9]+){0,2})");
+    private static final Pattern PINNED =
+            Pattern.compile("(?i)(?:c?python[-@]?)?([0-9]+(?:\\.[0-9]+){0,2})(?:\\.x|[-/+a-z].*)?");
     private static final Pattern CLAUSE = Pattern.compile(
             "(~=|===?|!=|[<>]=?) *([0-9]{1,6}(?:\\.[0-9]{1,6}){0,2})(?:(\\.\\*)|\\.?(?:a|b|rc|dev)[0-9]*)?");
     private static final int MAX_CLAUSES = 32;
@@ -22,10 +23,13 @@ final class PythonVersions {
 
     static ToolchainNeed need(SourceFiles source, JsonNode project) throws IOException, PackingException {
         Optional<SourceFiles.Pin> pin = source.pin("python", ".python-version", "runtime.txt");
-        // Any other word there names a virtual environment on the developer's machine.
         Matcher pinned = PINNED.matcher(pin.map(SourceFiles.Pin::version).orElse(""));
         if (pinned.matches()) {
             return ToolchainNeed.of(Language.PYTHON, pinned.group(1), pinned.group(1), pin.orElseThrow().file());
+        }
+        // A word that begins with a letter names a virtual environment on the developer's machine.
+        if (pin.isPresent() && !Character.isLetter(pin.get().version().charAt(0))) {
+            throw ToolchainNeed.unreadable(Language.PYTHON, pin.get().version(), pin.get().file());
         }
         String specifier =
                 project.at("/project/requires-python").asText(project.at("/tool/poetry/dependencies/python").asText(""));
