@@ -45,7 +45,8 @@ final class RecentArchives {
     synchronized CompletionStage<Map<String, Archive>> readEvery(Duration interval) {
         if (!isReading && nanos.getAsLong() - triedNanos >= interval.toNanos()) {
             isReading = true;
-            endedOrLate = CompletableFuture.runAsync(this::read, Thread::startVirtualThread)
+            // A task whose own future has timed out before its start would never run.
+            endedOrLate = CompletableFuture.runAsync(this::read, Thread::startVirtualThread).copy()
                     .completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS);
         }
         return endedOrLate.thenApply(any -> known());
