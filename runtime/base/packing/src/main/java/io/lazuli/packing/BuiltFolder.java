@@ -71,8 +71,7 @@ public final class BuiltFolder {
         if (output.kind() == BuildOutput.Kind.SITE) {
             return packSite(packer);
         }
-        boolean declared = RoleFinder.SERVICE_CONFS.stream().anyMatch(tree::isFile)
-                || tree.list("").stream().anyMatch(Procfile.NAME::equalsIgnoreCase);
+        boolean declared = RoleFinder.SERVICE_CONFS.stream().anyMatch(tree::isFile) || Procfile.pathIn(tree).isPresent();
         Optional<Packed> archive = declared ? Optional.empty() : packer.onlyPackage(tree, archives());
         if (archive.isPresent()) {
             return archive.get();

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads lines of the form {@code NAME: COMMAND} as roles. Pure. */
-final class Procfile {
+public final class Procfile {
 
     static final String NAME = "Procfile";
     static final String PLAIN_NOTE = "All lines of the Procfile start, in sh. With 'lazuli deploy --heroku' only web does,"
@@ -21,7 +21,8 @@ final class Procfile {
 
     private Procfile() {}
 
-    static Optional<String> pathIn(Tree tree) {
+    /** Its name at the top of a folder, in any letter case. */
+    public static Optional<String> pathIn(Tree tree) {
         return tree.list("").stream().filter(name -> name.equalsIgnoreCase(NAME) && tree.isFile(name)).findFirst();
     }
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.lazuli.packing.PackingException;
+import io.lazuli.packing.Procfile;
 import io.lazuli.packing.Tree;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -95,6 +96,7 @@ record SourceFiles(Tree tree) {
 
     /** It is empty without a Procfile. */
     String procfile() throws IOException, PackingException {
-        return text(tree.list("").stream().filter("Procfile"::equalsIgnoreCase).findFirst().orElse("Procfile"));
+        Optional<String> path = Procfile.pathIn(tree);
+        return path.isPresent() ? text(path.get()) : "";
     }
 }
