@@ -26,18 +26,17 @@ final class AnswerRelay {
     enum Progress { MORE, COMPLETE, INVALID }
 
     private final ProxyLoop loop;
-    private final ClientConnection client;
+    private final Downstream client;
     private final RequestHead request;
     private final Expectation expectation;
     private int status;
-    private boolean chunked;
     private boolean eventStream;
     private long upstreamIdleNanos;
     private long unreportedBytesIn;
     private long unreportedBytesOut;
     private boolean reported;
 
-    AnswerRelay(ProxyLoop loop, ClientConnection client, RequestHead request, Expectation expectation) {
+    AnswerRelay(ProxyLoop loop, Downstream client, RequestHead request, Expectation expectation) {
         this.loop = loop;
         this.client = client;
         this.request = request;
@@ -48,7 +47,7 @@ final class AnswerRelay {
     Progress pass(Object message) {
         if (message instanceof ByteBuf tunnelled) {
             unreportedBytesOut += tunnelled.readableBytes();
-            loop.encoder.body(client.channel(), tunnelled, false);
+            client.writeBody(tunnelled);
             return Progress.MORE;
         }
         if (message instanceof HttpResponse head) {
@@ -59,7 +58,7 @@ final class AnswerRelay {
             return Progress.INVALID;
         }
         unreportedBytesOut += content.content().readableBytes();
-        loop.encoder.body(client.channel(), content.content(), chunked);
+        client.writeBody(content.content());
         if (content instanceof LastHttpContent last && begun() && !tunnel()) {
             endBody(last.trailingHeaders());
             return Progress.COMPLETE;
@@ -96,7 +95,7 @@ final class AnswerRelay {
             askForBody();
         } else if (!request.http10()) {
             HopByHop.replace(headers, false, false);
-            loop.encoder.answerHead(client.channel(), head);
+            client.interimAnswer(head);
         }
         return Progress.MORE;
     }
@@ -104,7 +103,7 @@ final class AnswerRelay {
     /** Says 100 to a client that waits for it. */
     void askForBody() {
         if (expectation.close()) {
-            loop.encoder.answerHead(client.channel(), new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+            client.interimAnswer(new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
         }
     }
 
@@ -124,18 +123,19 @@ final class AnswerRelay {
         }
         boolean openEnded = !AnswerDecoder.hasNoBody(status, request.isHead())
                 && !headers.contains(HttpHeaderNames.CONTENT_LENGTH);
-        chunked = openEnded && !request.http10();
         // Events that answer a POST are its result. The client cannot connect again for the rest.
         eventStream = openEnded && request.method().equals(HttpMethod.GET)
                 && headers.get(HttpHeaderNames.CONTENT_TYPE, "").regionMatches(true, 0, EVENT_STREAM, 0, EVENT_STREAM.length());
-        HopByHop.replace(headers, chunked, false);
-        client.beginAnswer(head, openEnded && !chunked);
+        HopByHop.replace(headers, false, false);
+        client.beginAnswer(head, openEnded);
     }
 
     void endBody(HttpHeaders trailers) {
-        if (chunked) {
-            loop.encoder.lastChunk(client.channel(), trailers);
-        }
+        client.endBody(trailers);
+    }
+
+    void flush() {
+        client.flush();
     }
 
     /** The client has sent these bytes of a body or WebSocket. */

@@ -5,9 +5,6 @@ import io.lazuli.gateway.http.Page;
 import io.lazuli.gateway.http.Refusal;
 import io.lazuli.gateway.http.RequestDecoder;
 import io.lazuli.gateway.http.RequestHead;
-import io.lazuli.gateway.routing.Access;
-import io.lazuli.gateway.routing.RouteTable;
-import io.lazuli.host.RoleNetwork;
 import io.lazuli.net.listen.ClientAcceptor;
 import io.lazuli.net.listen.TlsChannels;
 import io.netty.buffer.ByteBuf;
@@ -15,18 +12,16 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.LastHttpContent;
-import java.net.InetSocketAddress;
-import java.util.List;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
 /** The connection of one client. It takes one request at a time, and the next when the answer has left. */
-final class ClientConnection extends Connection implements BufferedConnection {
+final class ClientConnection extends Connection implements BufferedConnection, Downstream {
 
     /** Closing with unread bytes resets a connection, and the client could lose its answer. So they are read for so long. */
     private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -37,9 +32,8 @@ final class ClientConnection extends Connection implements BufferedConnection {
 
     private final ProxyLoop loop;
     private final Channel channel;
-    private final boolean requiresTls;
     private final RequestDecoder decoder;
-    private final ForwardedHeaders forwarded;
+    private final RequestRouter router;
     /** Null for a client of the gateway's ports. */
     private final PrivateClient privateClient;
     private State state = State.IDLE;
@@ -51,6 +45,7 @@ final class ClientConnection extends Connection implements BufferedConnection {
     private boolean requestComplete;
     private boolean keepAlive;
     private boolean answerEndsByClose;
+    private boolean answerIsChunked;
     private boolean decodingScheduled;
     /** Whether it counts among {@link SharedState#extraConnections}, and not among those of the port. */
     private boolean extra;
@@ -59,11 +54,9 @@ final class ClientConnection extends Connection implements BufferedConnection {
     ClientConnection(ProxyLoop loop, Channel channel, boolean requiresTls, PrivateClient privateClient) {
         this.privateClient = privateClient;
         this.loop = loop;
-        this.requiresTls = requiresTls;
         this.channel = channel;
         decoder = new RequestDecoder(loop.limits.headBytes());
-        forwarded = privateClient != null ? new ForwardedHeaders(privateClient.address(), List.of()) : new ForwardedHeaders(
-                ((InetSocketAddress) channel.remoteAddress()).getAddress(), loop.shared.settings.trustedProxies());
+        router = new RequestRouter(loop, channel, requiresTls, privateClient);
         progressAtNanos = loop.nowNanos();
         channel.pipeline().addLast(decoder, this);
         ClientAcceptor.watchRequests(channel.pipeline().lastContext());
@@ -95,7 +88,7 @@ final class ClientConnection extends Connection implements BufferedConnection {
             refuse(refusal.page());
             return;
         }
-        requestId = forwarded.requestId(request.headers(), loop.newRequestId());
+        requestId = router.requestId(request);
         if (request.bodyBytes() != 0) {
             route();
         }
@@ -113,31 +106,10 @@ final class ClientConnection extends Connection implements BufferedConnection {
     }
 
     private void route() {
-        RouteTable table = loop.shared.table;
-        Access access = privateClient != null ? privateClient.access()
-                : new Access("", false, false, OptionalInt.empty(), forwarded.clientOf(request.headers()));
-        RouteTable.Match found = access.byPrivateName() ? privateClient.match(table) : matchByAddress(table);
-        RouteTable.Match match = found != null && access.sees(found.role().info().exposure()) ? found : null;
-        boolean secure = TlsChannels.isSecure(channel);
-        boolean https = secure || forwarded.saysHttps(request.headers());
-        Optional<Page> own = secure || access.byPrivateName() ? Optional.empty()
-                : loop.shared.pages.ofPlainRequest(request, requiresTls && !https, match);
-        if (own.isPresent()) {
-            answer(own.get());
-        } else if (match == null) {
-            answer(access.byPrivateName() ? Pages.NO_PRIVATE_ROLE : loop.shared.pages.unrouted(request, table));
-        } else {
-            forwarded.addTo(request, secure, match.strippedPrefix(), requestId);
-            exchange = new Exchange(loop, this, request, requestId, match, https, access);
+        exchange = router.route(this, request, requestId);
+        if (exchange != null) {
             exchange.begin();
         }
-    }
-
-    private RouteTable.Match matchByAddress(RouteTable table) {
-        if (request.target().path().startsWith(RoleNetwork.ROLES_PATH) && table.namesGateway(request.target().host())) {
-            request = request.withRoleSecretApart();
-        }
-        return table.match(request.target().host(), request.target().path());
     }
 
     @Override
@@ -168,14 +140,16 @@ final class ClientConnection extends Connection implements BufferedConnection {
     }
 
     /** A held request leaves the port's connections to the roles that can answer. */
-    void beginHold() {
+    @Override
+    public void beginHold() {
         if (privateClient == null) {
             ClientAcceptor.placeOf(channel).leave();
         }
     }
 
     /** Closes the connection if there is no room for it any more. */
-    void endHold() {
+    @Override
+    public void endHold() {
         if (extra || privateClient != null || !channel.isActive() || ClientAcceptor.placeOf(channel).tryReturn()) {
             return;
         }
@@ -187,16 +161,44 @@ final class ClientConnection extends Connection implements BufferedConnection {
         }
     }
 
-    boolean isLocal() {
-        return forwarded.isLocal();
+    @Override
+    public boolean isGrpc() {
+        return false;
     }
 
-    boolean requestComplete() {
+    @Override
+    public boolean isActive() {
+        return channel.isActive();
+    }
+
+    @Override
+    public HttpHeaders requestTrailers() {
+        return EmptyHttpHeaders.INSTANCE;
+    }
+
+    @Override
+    public void pauseBody() {
+        reading(false);
+    }
+
+    @Override
+    public void flush() {
+        channel.flush();
+    }
+
+    @Override
+    public void abort(RuntimeException cause) {
+        channel.pipeline().fireExceptionCaught(cause);
+    }
+
+    @Override
+    public boolean requestComplete() {
         return requestComplete;
     }
 
     /** Reads on, unless requests that were sent ahead wait already: they would pile up faster than they are served. */
-    void resumeBody() {
+    @Override
+    public void resumeBody() {
         reading(!requestComplete || decoder.bufferedBytes() == 0);
     }
 
@@ -206,7 +208,8 @@ final class ClientConnection extends Connection implements BufferedConnection {
         answer(page);
     }
 
-    void answer(Page page) {
+    @Override
+    public void answer(Page page) {
         beginAnswer(page.head(), false);
         if (request == null || !request.isHead()) {
             channel.write(Unpooled.wrappedBuffer(page.body()));
@@ -214,8 +217,18 @@ final class ClientConnection extends Connection implements BufferedConnection {
         endAnswer();
     }
 
-    /** @param endsByClose whether nothing but the end of the connection shows the end of the body */
-    void beginAnswer(HttpResponse head, boolean endsByClose) {
+    @Override
+    public void interimAnswer(HttpResponse head) {
+        loop.encoder.answerHead(channel, head);
+    }
+
+    @Override
+    public void beginAnswer(HttpResponse head, boolean openEnded) {
+        boolean endsByClose = openEnded && request.http10();
+        answerIsChunked = openEnded && !endsByClose;
+        if (answerIsChunked) {
+            head.headers().add("Transfer-Encoding", "chunked");
+        }
         keepAlive = requestComplete && request.keepAlive() && !endsByClose && !loop.shared.stopping && !extra;
         if (!keepAlive || request.http10()) {
             head.headers().add("Connection", keepAlive ? "keep-alive" : "close");
@@ -228,8 +241,10 @@ final class ClientConnection extends Connection implements BufferedConnection {
         writeHead(head);
     }
 
-    void beginTunnel(HttpResponse head) {
+    @Override
+    public void beginTunnel(HttpResponse head) {
         keepAlive = false;
+        answerIsChunked = false;
         requestComplete = false;
         writeHead(head);
         decoder.stopDecoding();
@@ -241,7 +256,20 @@ final class ClientConnection extends Connection implements BufferedConnection {
         loop.encoder.answerHead(channel, head);
     }
 
-    void endAnswer() {
+    @Override
+    public void writeBody(ByteBuf content) {
+        loop.encoder.body(channel, content, answerIsChunked);
+    }
+
+    @Override
+    public void endBody(HttpHeaders trailers) {
+        if (answerIsChunked) {
+            loop.encoder.lastChunk(channel, trailers);
+        }
+    }
+
+    @Override
+    public void endAnswer() {
         exchange = null;
         enter(State.FLUSHING);
         boolean linger = !requestComplete || decoder.bufferedBytes() > 0;
@@ -260,8 +288,8 @@ final class ClientConnection extends Connection implements BufferedConnection {
         });
     }
 
-    /** Ends an answer so that the client sees that it is incomplete. */
-    void cutAnswer() {
+    @Override
+    public void cutAnswer() {
         exchange = null;
         state = State.LINGERING;
         TlsChannels.abort(channel.flush());
@@ -350,7 +378,8 @@ final class ClientConnection extends Connection implements BufferedConnection {
         return nowNanos - progressAtNanos;
     }
 
-    void progressed() {
+    @Override
+    public void progressed() {
         progressAtNanos = loop.nowNanos();
     }
 

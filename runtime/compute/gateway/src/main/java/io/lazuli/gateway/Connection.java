@@ -63,12 +63,12 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     }
 
     /** Whether the sender must pause until {@link #drained}. Flushes if much has been written. */
-    final boolean congested() {
+    public final boolean congested() {
         return !channel().isWritable() && !channel().flush().isWritable();
     }
 
     /** About what waits for the receiver; 0 while that is little. */
-    final long backlogBytes() {
+    public final long backlogBytes() {
         long aboveLowWaterMark = channel().bytesBeforeWritable();
         boolean closedForWriting = aboveLowWaterMark == Long.MAX_VALUE;
         return aboveLowWaterMark == 0 || closedForWriting ? 0

@@ -35,10 +35,11 @@ final class Exchange implements RequestForwarder.Listener {
 
     private final ProxyLoop loop;
     private final SharedState shared;
-    private final ClientConnection client;
+    private final Downstream client;
     private final RequestHead request;
     private final RouteTable.Match match;
     private final boolean https;
+    private final boolean local;
     private final Access access;
     private final boolean scopesCookies;
     private final Expectation expectation;
@@ -58,8 +59,9 @@ final class Exchange implements RequestForwarder.Listener {
     private long bodyBytes;
 
     /** @param https whether the browser speaks it, perhaps to a proxy */
-    Exchange(ProxyLoop loop, ClientConnection client, RequestHead request, String requestId, RouteTable.Match match,
-            boolean https, Access access) {
+    Exchange(ProxyLoop loop, Downstream client, RequestHead request, String requestId, RouteTable.Match match,
+            boolean https, Access access, boolean local) {
+        this.local = local;
         this.access = access;
         this.loop = loop;
         this.client = client;
@@ -108,7 +110,7 @@ final class Exchange implements RequestForwarder.Listener {
             return;
         }
         Origins.Origin origin = access.byPrivateName() ? shared.origins.ofPrivateName(request.target())
-                : shared.origins.of(request.target(), shared.table, https, client.isLocal());
+                : shared.origins.of(request.target(), shared.table, https, local);
         GuardedRequest visit = new GuardedRequest(request, match, origin);
         admission = new Admission(loop, visit, rules, startNanos);
         admission.decide(this::admitted, this::flushRequest);
@@ -271,7 +273,7 @@ final class Exchange implements RequestForwarder.Listener {
         } else if (state == State.READING_COMMAND && client.requestComplete()) {
             commandRead();
         } else if (state != State.READING_COMMAND && !client.requestComplete()) {
-            client.reading(false);
+            client.pauseBody();
         }
     }
 
@@ -359,7 +361,7 @@ final class Exchange implements RequestForwarder.Listener {
                     || silentNanos >= loop.times.streamSilenceNanos() || !hasPassed(currentRole().signIn())) {
                 endStream();
             }
-        } else if (forwarder.upstream().availability() == Upstream.Availability.LOST && !replay.discarded()
+        } else if (forwarder.upstream().availability() == Upstream.Availability.LOST && forwarder.mayRepeat()
                 && (state == State.CONNECTING || !currentRole().ready().isEmpty())) {
             forwarder.tryAnother();
         } else if (state == State.SENT && silentNanos >= loop.times.silenceNanos()) {
@@ -404,6 +406,11 @@ final class Exchange implements RequestForwarder.Listener {
         } else {
             client.answer(page);
         }
+    }
+
+    @Override
+    public void streamReset(long errorCode) {
+        instanceFailed("reset the stream with the error " + errorCode);
     }
 
     @Override

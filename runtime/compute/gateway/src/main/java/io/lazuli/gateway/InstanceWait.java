@@ -14,7 +14,7 @@ final class InstanceWait {
     private enum Slot { NONE, PERMIT, HOLD }
 
     private final ProxyLoop loop;
-    private final ClientConnection client;
+    private final Downstream client;
     private final RequestHead request;
     private final Runnable onRelease;
     private final SharedState shared;
@@ -24,7 +24,7 @@ final class InstanceWait {
     private boolean reachesReadyInstance;
 
     /** @param onRelease dispatches the request when its {@link HeldRequestQueue} releases it */
-    InstanceWait(ProxyLoop loop, ClientConnection client, RequestHead request, Runnable onRelease) {
+    InstanceWait(ProxyLoop loop, Downstream client, RequestHead request, Runnable onRelease) {
         this.loop = loop;
         this.client = client;
         this.request = request;
@@ -87,7 +87,7 @@ final class InstanceWait {
                 onRelease.run();
             }
         } catch (RuntimeException e) {
-            client.channel().pipeline().fireExceptionCaught(e);
+            client.abort(e);
         }
     }
 

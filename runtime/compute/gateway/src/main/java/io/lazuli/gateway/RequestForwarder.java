@@ -42,10 +42,13 @@ final class RequestForwarder {
 
         /** The request cannot be retried. */
         void instanceFailed(String reason);
+
+        /** The same after an RST_STREAM of HTTP/2. */
+        void streamReset(long errorCode);
     }
 
     private final ProxyLoop loop;
-    private final ClientConnection client;
+    private final Downstream client;
     private final RequestHead request;
     private final RouteTable.Match match;
     private final Expectation expectation;
@@ -63,7 +66,7 @@ final class RequestForwarder {
     private boolean askedOtherVersion;
     private boolean answerWasPaused;
 
-    RequestForwarder(ProxyLoop loop, ClientConnection client, RequestHead request, RouteTable.Match match, boolean https,
+    RequestForwarder(ProxyLoop loop, Downstream client, RequestHead request, RouteTable.Match match, boolean https,
             Expectation expectation, ReplayBuffer replay, AnswerRelay answer, long startNanos, Listener listener) {
         this.loop = loop;
         this.client = client;
@@ -87,6 +90,11 @@ final class RequestForwarder {
     /** Returns for how long the lack of an instance has kept the request from being sent. */
     long waitedNanos(long nowNanos) {
         return attempts.waitedNanos(nowNanos);
+    }
+
+    /** Whether another instance may get the request, although this one may have it. */
+    boolean mayRepeat() {
+        return !replay.discarded();
     }
 
     /** The instance of the current attempt. */
@@ -158,7 +166,7 @@ final class RequestForwarder {
         }
         replay.discardIfOverLimit();
         if (!last && connection.congested()) {
-            client.reading(false);
+            client.pauseBody();
         }
     }
 
@@ -227,7 +235,7 @@ final class RequestForwarder {
 
     void flushAnswer() {
         client.progressed();
-        client.channel().flush();
+        answer.flush();
     }
 
     void resumeAnswer() {
@@ -237,7 +245,7 @@ final class RequestForwarder {
     void upstreamEnded() {
         if (answer.tunnel()) {
             listener.endStream();
-        } else if (!replay.discarded() && client.channel().isActive()) {
+        } else if (!replay.discarded() && client.isActive()) {
             // An instance may have closed a kept connection as idle. That is no reason for a browser to lose its session.
             if (affinity != null && connectionWasKept) {
                 tryAgain();

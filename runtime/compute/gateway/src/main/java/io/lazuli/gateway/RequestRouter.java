@@ -1,0 +1,62 @@
+package io.lazuli.gateway;
+
+import io.lazuli.gateway.http.ForwardedHeaders;
+import io.lazuli.gateway.http.Page;
+import io.lazuli.gateway.http.RequestHead;
+import io.lazuli.gateway.routing.Access;
+import io.lazuli.gateway.routing.RouteTable;
+import io.lazuli.host.RoleNetwork;
+import io.lazuli.net.listen.TlsChannels;
+import io.netty.channel.Channel;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Knows who is at the other end of one client connection, and finds the role for each of its requests. */
+final class RequestRouter {
+
+    private final ProxyLoop loop;
+    private final Channel channel;
+    private final boolean requiresTls;
+    private final ForwardedHeaders forwarded;
+    /** Null for a client of the gateway's ports. */
+    private final PrivateClient privateClient;
+
+    RequestRouter(ProxyLoop loop, Channel channel, boolean requiresTls, PrivateClient privateClient) {
+        this.loop = loop;
+        this.channel = channel;
+        this.requiresTls = requiresTls;
+        this.privateClient = privateClient;
+        forwarded = privateClient != null ? new ForwardedHeaders(privateClient.address(), List.of()) : new ForwardedHeaders(
+                ((InetSocketAddress) channel.remoteAddress()).getAddress(), loop.shared.settings.trustedProxies());
+    }
+
+    String requestId(RequestHead request) {
+        return forwarded.requestId(request.headers(), loop.newRequestId());
+    }
+
+    /** Returns the exchange, which the caller must begin, or null if the client has been answered. */
+    Exchange route(Downstream client, RequestHead received, String requestId) {
+        RouteTable table = loop.shared.table;
+        Access access = privateClient != null ? privateClient.access()
+                : new Access("", false, false, OptionalInt.empty(), forwarded.clientOf(received.headers()));
+        boolean byRolesPath = !access.byPrivateName() && received.target().path().startsWith(RoleNetwork.ROLES_PATH)
+                && table.namesGateway(received.target().host());
+        RequestHead request = byRolesPath ? received.withRoleSecretApart() : received;
+        RouteTable.Match found = access.byPrivateName() ? privateClient.match(table)
+                : table.match(request.target().host(), request.target().path());
+        RouteTable.Match match = found != null && access.sees(found.role().info().exposure()) ? found : null;
+        boolean secure = TlsChannels.isSecure(channel);
+        boolean https = secure || forwarded.saysHttps(request.headers());
+        Optional<Page> own = secure || access.byPrivateName() ? Optional.empty()
+                : loop.shared.pages.ofPlainRequest(request, requiresTls && !https, match);
+        if (own.isPresent() || match == null) {
+            client.answer(own.orElseGet(
+                    () -> access.byPrivateName() ? Pages.NO_PRIVATE_ROLE : loop.shared.pages.unrouted(request, table)));
+            return null;
+        }
+        forwarded.addTo(request, secure, match.strippedPrefix(), requestId);
+        return new Exchange(loop, client, request, requestId, match, https, access, forwarded.isLocal());
+    }
+}
