@@ -17,6 +17,7 @@ public final class Area {
     public static final String CONTAINERS = "containers";
     public static final String DATABASES = "databases";
     public static final String DOCUMENTS = "documents";
+    public static final String GATEWAY = "gateway";
     public static final String NETWORKS = "networks";
     public static final String OFFICE = "office";
     public static final String OPERATIONS = "operations";

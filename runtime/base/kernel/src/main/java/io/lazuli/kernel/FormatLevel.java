@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 27);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 28);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -120,6 +120,9 @@ public final class FormatLevel {
 
     /** From here on the cloud builds, packages may follow Heroku's rules, and runs may be interactive. */
     public static final int BUILDS = 27;
+
+    /** From here on roles may have HTTP/2, wildcard routes and a gateway policy, and deployments may direct their traffic. */
+    public static final int GATEWAY = 28;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 

@@ -13,24 +13,26 @@ package io.lazuli.host;
  * @param site whether that handler serves a static site
  * @param signIn of its version. It gets no request that has not passed this rule, whatever its {@link WebRoleInfo} says
  * @param exposure of its version. In a network of its own, {@code port} names the instance and is no port of the machine
+ * @param stopTimeoutMillis for how long gRPC calls may go on when it is no longer Ready
  */
 public record WebInstance(
         InstanceKey key, String host, int port, InstanceState state, String lastError, long roleGeneration,
         boolean cookieAffinity, boolean rawTarget, boolean handler, boolean site, SignInRule signIn, Exposure exposure,
-        RelayAccess relay) {
+        RelayAccess relay, HttpProtocol protocol, long stopTimeoutMillis) {
 
     public WebInstance {
         signIn = SignInRule.orOff(signIn);
         exposure = Exposure.orShared(exposure);
         // Older nodes send none.
         relay = relay == null ? RelayAccess.NONE : relay;
+        protocol = protocol == null ? HttpProtocol.HTTP1 : protocol;
     }
 
     public WebInstance(
             InstanceKey key, String host, int port, InstanceState state, String lastError, long roleGeneration,
             boolean cookieAffinity, boolean rawTarget, boolean handler, boolean site, SignInRule signIn, Exposure exposure) {
         this(key, host, port, state, lastError, roleGeneration, cookieAffinity, rawTarget, handler, site, signIn, exposure,
-                RelayAccess.NONE);
+                RelayAccess.NONE, HttpProtocol.HTTP1, 0);
     }
 
     /** On the shared network. */
@@ -50,7 +52,8 @@ public record WebInstance(
     public WebInstance(InstanceSpec spec, String host, int port, InstanceState state, String lastError) {
         this(spec.key(), host, port, state, lastError, spec.roleGeneration(), spec.options().web().cookieAffinity(),
                 spec.options().web().rawTarget(), spec.isolation() != Isolation.PROCESS, spec.options().web().servesSite(),
-                spec.signIn(), Exposure.of(spec.tenancy(), spec.kind(), spec.options()));
+                spec.signIn(), Exposure.of(spec.tenancy(), spec.kind(), spec.options()), RelayAccess.NONE,
+                spec.options().web().protocol(), spec.stopTimeoutMillis());
     }
 
     public WebInstance(InstanceKey key, String host, int port, InstanceState state, String lastError, long roleGeneration) {
@@ -64,6 +67,11 @@ public record WebInstance(
     /** An instance on the shared network stays as it is, because gateways reach it directly. */
     public WebInstance behind(RelayAccess ofNode) {
         return !exposure.hasOwnNetwork() ? this : new WebInstance(key, host, port, state, lastError, roleGeneration,
-                cookieAffinity, rawTarget, handler, site, signIn, exposure, ofNode);
+                cookieAffinity, rawTarget, handler, site, signIn, exposure, ofNode, protocol, stopTimeoutMillis);
+    }
+
+    public WebInstance withProtocol(HttpProtocol other, long otherStopTimeoutMillis) {
+        return new WebInstance(key, host, port, state, lastError, roleGeneration, cookieAffinity, rawTarget, handler, site,
+                signIn, exposure, relay, other, otherStopTimeoutMillis);
     }
 }

@@ -12,14 +12,30 @@ package io.lazuli.host;
  * @param storedSessions whether the servlet container keeps its sessions in the cloud's storage
  * @param site the folder in the package that is served as a static site, or {@link #WHOLE_PACKAGE}; empty for other roles
  * @param fallback the file of the site that answers for pages that do not exist; empty if there is none
+ * @param healthService the name for which gRPC's health check asks; empty for the whole server
  */
 public record WebOptions(
         long healthTimeoutMillis, long healthIntervalMillis, String healthStatuses, boolean cookieAffinity, boolean rawTarget,
-        String war, boolean storedSessions, String site, String fallback) {
+        String war, boolean storedSessions, String site, String fallback, HttpProtocol protocol, String healthService,
+        GatewayPolicy policy) {
 
     public static final String WHOLE_PACKAGE = ".";
     /** Also of roles that are no web roles. Nodes of earlier versions can run those. */
     public static final WebOptions NONE = new WebOptions(0, 0, "", false, false, "", false, "", "");
+
+    public WebOptions {
+        // Older nodes send none.
+        protocol = protocol == null ? HttpProtocol.HTTP1 : protocol;
+        policy = policy == null ? GatewayPolicy.NONE : policy;
+    }
+
+    /** With HTTP/1.1 and without a policy. */
+    public WebOptions(
+            long healthTimeoutMillis, long healthIntervalMillis, String healthStatuses, boolean cookieAffinity, boolean rawTarget,
+            String war, boolean storedSessions, String site, String fallback) {
+        this(healthTimeoutMillis, healthIntervalMillis, healthStatuses, cookieAffinity, rawTarget, war, storedSessions, site,
+                fallback, HttpProtocol.HTTP1, "", GatewayPolicy.NONE);
+    }
 
     public boolean runsWar() {
         return !war.isEmpty();

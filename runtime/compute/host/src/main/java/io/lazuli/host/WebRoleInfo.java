@@ -19,10 +19,12 @@ import java.util.Set;
  * @param signIn during an update that of the version before it. Each {@link WebInstance} has its own
  * @param gapMillis how long an instance may take to stop and start again, if it must end before its successor starts. Gateways
  *     hold requests meanwhile. It is 0 for other roles, and while no instance is expected
+ * @param policy during an update that of the version before it
  */
 public record WebRoleInfo(
         String deployment, String role, List<Route> routes, String problem, boolean staged, List<Long> roleGenerations,
-        boolean entities, List<String> commands, boolean onDemand, SignInRule signIn, Exposure exposure, long gapMillis) {
+        boolean entities, List<String> commands, boolean onDemand, SignInRule signIn, Exposure exposure, long gapMillis,
+        GatewayPolicy policy, TrafficState traffic) {
 
     /** The role that has the deployment's name for itself. */
     public static final String MAIN_ROLE = "web";
@@ -36,6 +38,9 @@ public record WebRoleInfo(
         commands = List.copyOf(commands);
         signIn = SignInRule.orOff(signIn);
         exposure = Exposure.orShared(exposure);
+        // Older nodes send none.
+        policy = policy == null ? GatewayPolicy.NONE : policy;
+        traffic = traffic == null ? TrafficState.LIVE : traffic;
     }
 
     public WebRoleInfo(String deployment, String role, List<Route> routes, String problem) {
@@ -51,17 +56,27 @@ public record WebRoleInfo(
             String deployment, String role, List<Route> routes, String problem, boolean staged, List<Long> roleGenerations,
             boolean entities, List<String> commands) {
         this(deployment, role, routes, problem, staged, roleGenerations, entities, commands, false, SignInRule.OFF,
-                Exposure.SHARED, 0);
+                Exposure.SHARED, 0, GatewayPolicy.NONE, TrafficState.LIVE);
     }
 
     public WebRoleInfo withExposure(Exposure other) {
         return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, commands, onDemand,
-                signIn, other, gapMillis);
+                signIn, other, gapMillis, policy, traffic);
+    }
+
+    public WebRoleInfo withPolicy(GatewayPolicy other) {
+        return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, commands, onDemand,
+                signIn, exposure, gapMillis, other, traffic);
+    }
+
+    public WebRoleInfo withTraffic(TrafficState other) {
+        return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, commands, onDemand,
+                signIn, exposure, gapMillis, policy, other);
     }
 
     public WebRoleInfo withOutlook(String otherProblem, long otherGapMillis) {
         return new WebRoleInfo(deployment, role, routes, otherProblem, staged, roleGenerations, entities, commands, onDemand,
-                signIn, exposure, otherGapMillis);
+                signIn, exposure, otherGapMillis, policy, traffic);
     }
 
     /** Whether gateways hold its requests while it has no Ready instance. */
@@ -71,25 +86,25 @@ public record WebRoleInfo(
 
     public WebRoleInfo withSignIn(SignInRule rule) {
         return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, commands, onDemand,
-                rule, exposure, gapMillis);
+                rule, exposure, gapMillis, policy, traffic);
     }
 
     /** The same role, with or without a rule that sets its count. */
     public WebRoleInfo withOnDemand(boolean ruled) {
         return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, commands, ruled,
-                signIn, exposure, gapMillis);
+                signIn, exposure, gapMillis, policy, traffic);
     }
 
     /** The same role as a part of the staged version, which is never on demand. */
     public WebRoleInfo asStaged() {
         return new WebRoleInfo(deployment, role, routes, problem, true, roleGenerations, entities, List.of(), false,
-                signIn, exposure, gapMillis);
+                signIn, exposure, gapMillis, policy, traffic);
     }
 
     /** The same role, of whose commands a gateway passes none on by itself. */
     public WebRoleInfo withoutCommands() {
         return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, List.of(), onDemand,
-                signIn, exposure, gapMillis);
+                signIn, exposure, gapMillis, policy, traffic);
     }
 
     private String site() {

@@ -6,6 +6,8 @@ import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.EntityOptions;
 import io.lazuli.host.Exposure;
 import io.lazuli.host.GatewayDemand;
+import io.lazuli.host.GatewayPolicy;
+import io.lazuli.host.HttpProtocol;
 import io.lazuli.host.IdentityOptions;
 import io.lazuli.host.ImageHealth;
 import io.lazuli.host.ImageOptions;
@@ -24,6 +26,7 @@ import io.lazuli.host.NodeUse;
 import io.lazuli.host.ProgramSearch;
 import io.lazuli.host.PublicPort;
 import io.lazuli.host.RelayAccess;
+import io.lazuli.host.RequestLimits;
 import io.lazuli.host.Resources;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
@@ -33,6 +36,7 @@ import io.lazuli.host.SecretRef;
 import io.lazuli.host.SignInRule;
 import io.lazuli.host.Sizing;
 import io.lazuli.host.Tenancy;
+import io.lazuli.host.TrafficState;
 import io.lazuli.host.VolumeMount;
 import io.lazuli.host.VolumeOptions;
 import io.lazuli.host.VolumeVersion;
@@ -49,7 +53,7 @@ import io.lazuli.host.unsaved.UnsavedSearch;
 import io.lazuli.kernel.wire.WireCatalog;
 import io.lazuli.role.delivery.QueueOptions;
 
-/** Messages of this module that travel between nodes: 1300–1399 and 2100–2199. A number never changes its meaning. */
+/** Messages of this module that travel between nodes: 1300–1399, 2100–2199, 2700–2799. A number never changes its meaning. */
 public final class HostWireCatalog implements WireCatalog {
 
     @Override
@@ -89,6 +93,10 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(1336, NodeAgentProtocol.Purge.class)
                 .message(1337, WebOptions.class)
                 .message(1338, DatabaseRef.class)
+                .message(2700, HttpProtocol.class)
+                .message(2701, GatewayPolicy.class)
+                .message(2702, RequestLimits.class)
+                .message(2703, TrafficState.class)
                 .message(2190, NetworkOptions.class)
                 .message(2191, PublicPort.class)
                 .message(2192, Exposure.class)

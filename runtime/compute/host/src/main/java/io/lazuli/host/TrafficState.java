@@ -1,0 +1,11 @@
+package io.lazuli.host;
+
+/**
+ * Where a person has directed the visitors of a deployment. Only live roles have it.
+ *
+ * @param stagedPercent of the browsers that get the staged version, from 0 to 100
+ */
+public record TrafficState(boolean maintenance, int stagedPercent) {
+
+    public static final TrafficState LIVE = new TrafficState(false, 0);
+}
