@@ -47,6 +47,7 @@ final class TlsHosts {
         List<WebRoleInfo> ordered = webRoles.stream().sorted(Comparator.comparing((WebRoleInfo web) -> !web.role().equals(role))
                 .thenComparing(web -> !web.role().equals(WebRoleInfo.MAIN_ROLE))).toList();
         return Stream.concat(ordered.stream().map(WebRoleInfo::routes), ordered.stream().map(web -> web.allRoutes(cloudDomain)))
-                .flatMap(List::stream).map(Route::host).filter(host -> !host.isEmpty()).distinct().toList();
+                .flatMap(List::stream).filter(route -> !route.isWildcard())
+                .map(Route::host).filter(host -> !host.isEmpty()).distinct().toList();
     }
 }

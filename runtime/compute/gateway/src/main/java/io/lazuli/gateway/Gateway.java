@@ -105,7 +105,7 @@ public final class Gateway implements AutoCloseable {
         return shared.settings.security().certificates().map(ServerCertificates::isComplete).orElse(true);
     }
 
-    /** The hosts of all routes. */
+    /** The hosts of all routes, with wildcards such as {@code *.example.org}. */
     public Set<String> hosts() {
         return shared.table.hosts();
     }
@@ -172,6 +172,11 @@ public final class Gateway implements AutoCloseable {
         shared.holdLimiter.keepOnly(shared.table.holding().stream().map(ServedRole::demand).collect(Collectors.toSet()));
         shared.portLimiter.keepOnly(port -> shared.table.find(port.deployment(), port.role()).isPresent());
         loops.values().forEach(ProxyLoop::reviewSoon);
+    }
+
+    /** Replaces the hosts of the cloud itself, which no wildcard route takes. */
+    public void setCloudNames(Set<String> hosts) {
+        shared.cloudNames = hosts;
     }
 
     /** Without a majority nobody can start an instance, so no request is held for one that has yet to be started. */

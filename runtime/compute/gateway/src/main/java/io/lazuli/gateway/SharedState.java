@@ -9,6 +9,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.config.JvmFacts;
 import io.lazuli.net.relay.SandboxConnector;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -36,6 +37,7 @@ final class SharedState {
     volatile SignInCheck signIn;
     volatile SandboxConnector sandboxes = SandboxConnector.NONE;
     volatile RouteTable table;
+    volatile Set<String> cloudNames = Set.of();
     volatile boolean stopping;
     volatile boolean majority = true;
     volatile TrafficListener traffic = (deployment, requests, bytesIn, bytesOut) -> { };
@@ -56,6 +58,7 @@ final class SharedState {
         holdLimiter = new HeldRequestLimiter(hold);
         extraConnections = new Semaphore(hold.requests());
         table = new RouteTable(
-                location.cloudDomain(), Stream.concat(Stream.of(location.host()), settings.roleHost().stream()).toList());
+                location.cloudDomain(), Stream.concat(Stream.of(location.host()), settings.roleHost().stream()).toList(),
+                host -> cloudNames.contains(host));
     }
 }

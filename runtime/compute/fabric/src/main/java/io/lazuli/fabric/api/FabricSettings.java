@@ -37,7 +37,7 @@ public record FabricSettings(
         String key = "lazuli.cloud.domain";
         String domain = reader.stringOrEmpty(key);
         String rule = "must be empty or a domain name such as apps.example.com";
-        if (domain.contains("/")) {
+        if (domain.contains("/") || domain.contains("*")) {
             throw new SettingsException(key, rule);
         }
         try {

@@ -3,6 +3,7 @@ package io.lazuli.gateway.feed;
 import io.lazuli.gateway.Gateway;
 import io.lazuli.gateway.RequestPage;
 import io.lazuli.host.InstanceState;
+import io.lazuli.host.Route;
 import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.publish.WebPublisher;
@@ -16,6 +17,7 @@ import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.wire.WireMessage;
+import io.lazuli.service.CloudNames;
 import io.lazuli.service.StoreVoters;
 import java.time.Duration;
 import java.util.HashSet;
@@ -178,6 +180,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
 
     private void onTick() {
         ticksAsMember += isMember() ? 1 : 0;
+        protectCloudNames();
         if (reportsDemand) {
             gateway.setMajority(majority.look(voters.get(), reachableNodes()));
         }
@@ -198,12 +201,20 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
 
     private void update() {
         List<WebInstance> instances = reports.instances();
+        protectCloudNames();
         gateway.update(reports.catalog().roles(), instances);
         state.heard(reports.catalog(), instances);
         // Not earlier: nodes of earlier versions do not know its messages, and a cloud without rules needs none.
         if (!reportsDemand && reports.catalog().roles().stream().anyMatch(WebRoleInfo::onDemand)) {
             reportsDemand = true;
             getContext().watch(getContext().spawnAnonymous(DemandReporter.create(gateway, state.node())));
+        }
+    }
+
+    /** The names change with the members of the cluster. */
+    private void protectCloudNames() {
+        if (reports.catalog().roles().stream().anyMatch(role -> role.routes().stream().anyMatch(Route::isWildcard))) {
+            gateway.setCloudNames(CloudNames.of(getContext().getSystem()));
         }
     }
 

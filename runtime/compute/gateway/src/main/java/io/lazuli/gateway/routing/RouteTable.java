@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -58,6 +59,9 @@ public final class RouteTable {
 
     private final String cloudDomain;
     private final Set<String> ownHosts;
+    private final Predicate<String> isCloudName;
+    /** Also those that lead nowhere now. It is filled only if a wildcard has the cloud's domain. */
+    private final Set<String> defaultNames = new HashSet<>();
     private final Map<String, ServedRole> roles = new TreeMap<>();
     /** How staged instances name their deployment below {@link RoleNetwork#ROLES_PATH}. */
     private final Set<String> stagedCallers = new HashSet<>();
@@ -75,13 +79,19 @@ public final class RouteTable {
      * @param ownHosts under which roles call this gateway
      */
     public RouteTable(String cloudDomain, Collection<String> ownHosts) {
+        this(cloudDomain, ownHosts, host -> false);
+    }
+
+    /** @param isCloudName tells the hosts of the cloud itself, which no wildcard takes; called on event loops */
+    public RouteTable(String cloudDomain, Collection<String> ownHosts, Predicate<String> isCloudName) {
+        this.isCloudName = isCloudName;
         this.cloudDomain = cloudDomain.toLowerCase(Locale.ROOT);
         this.ownHosts = ownHosts.stream().map(host -> host.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
     }
 
     /** The next table. Instances that it withdraws get no more requests through this table either. */
     public RouteTable update(List<WebRoleInfo> infos, List<WebInstance> instances, long nowNanos) {
-        RouteTable next = new RouteTable(cloudDomain, ownHosts);
+        RouteTable next = new RouteTable(cloudDomain, ownHosts, isCloudName);
         handUpstreamsTo(next, instances, nowNanos);
         Map<String, List<WebInstance>> instancesByRole = instances.stream()
                 .collect(Collectors.groupingBy(instance -> name(instance.key().deployment(), instance.key().role())));
@@ -102,6 +112,7 @@ public final class RouteTable {
             }
         }
         infos.forEach(info -> next.addRoutes(next.role(info)));
+        next.reserveDefaultNames(infos);
         next.entriesByHost.values().forEach(RouteTable::reserveAuthPaths);
         next.entriesByHost.values().forEach(entries -> entries.sort(Comparator.comparingInt(entry -> -entry.prefix().length())));
         return next;
@@ -144,6 +155,26 @@ public final class RouteTable {
         }
     }
 
+    private void reserveDefaultNames(List<WebRoleInfo> infos) {
+        if (entriesByHost.containsKey("*." + cloudDomain)) {
+            infos.stream().flatMap(info -> Stream.of(info.role(), WebRoleInfo.MAIN_ROLE)
+                            .map(role -> new WebRoleInfo(info.deployment(), role, List.of(), "")))
+                    .flatMap(info -> Stream.of(info, info.asStaged()))
+                    .forEach(info -> defaultNames.add(info.label() + "." + cloudDomain));
+        }
+    }
+
+    /** Those of the host itself, or else those of its wildcard. Null if no route has the host. */
+    private List<Entry> entriesAt(String host) {
+        List<Entry> exact = entriesByHost.get(host);
+        if (exact != null) {
+            return exact;
+        }
+        List<Entry> ofWildcard = entriesByHost.get(Route.wildcardFor(host));
+        return ofWildcard == null || ownHosts.contains(host) || defaultNames.contains(host) || isCloudName.test(host)
+                ? null : ofWildcard;
+    }
+
     /** Such a route would get the codes with which browsers sign in to another role of its host. */
     private static void reserveAuthPaths(List<Entry> entries) {
         if (entries.stream().anyMatch(entry -> !entry.match().role().signIn().isEmpty())) {
@@ -153,7 +184,7 @@ public final class RouteTable {
 
     /** Null if no role takes the request. */
     public Match match(String host, String path) {
-        List<Entry> entries = entriesByHost.get(host);
+        List<Entry> entries = entriesAt(host);
         boolean byName = path.startsWith(RoleNetwork.ROLES_PATH);
         if (entries == null || (byName || path.equals(IDENTITY_PATH)) && namesGateway(host)) {
             return byName ? matchByName(path) : null;
@@ -178,7 +209,7 @@ public final class RouteTable {
 
     /** Whether the gateway serves its own paths under this host. No route has an IPv6 address. */
     public boolean namesGateway(String host) {
-        return !entriesByHost.containsKey(host) || ownHosts.contains(host) || NetUtil.isValidIpV4Address(host);
+        return entriesAt(host) == null || ownHosts.contains(host) || NetUtil.isValidIpV4Address(host);
     }
 
     /** The role of this name; without instances if the table does not have it. */
@@ -215,9 +246,9 @@ public final class RouteTable {
         return Collections.unmodifiableMap(published);
     }
 
-    /** The deployments that have a route with this host. */
+    /** The deployments that have a route that takes this host. */
     public Set<String> deploymentsAt(String host) {
-        return entriesByHost.getOrDefault(host.toLowerCase(Locale.ROOT), List.of()).stream()
+        return Stream.ofNullable(entriesAt(host.toLowerCase(Locale.ROOT))).flatMap(List::stream)
                 .map(entry -> entry.match().role().info().deployment()).collect(Collectors.toSet());
     }
 
@@ -234,6 +265,7 @@ public final class RouteTable {
                 .stream().anyMatch(range -> range.contains(client));
     }
 
+    /** A wildcard is listed as it is written: {@code *.example.org}. */
     public Set<String> hosts() {
         return Set.copyOf(entriesByHost.keySet());
     }

@@ -167,7 +167,7 @@ public final class NetworkConf {
             return ON.contains(text) ? FIRST_HOST : "";
         }
         String rule = "must be on, off or a host name of the deployment such as mail.example.org, not '" + text + "'";
-        if (text.contains("/")) {
+        if (text.contains("/") || text.contains("*")) {
             throw port.wrong(TLS, rule);
         }
         try {
