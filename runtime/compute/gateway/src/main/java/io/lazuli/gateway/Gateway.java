@@ -22,6 +22,7 @@ import io.vertx.core.internal.VertxInternal;
 import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -108,6 +109,12 @@ public final class Gateway implements AutoCloseable {
     /** The hosts of all routes, with wildcards such as {@code *.example.org}. */
     public Set<String> hosts() {
         return shared.table.hosts();
+    }
+
+    /** Those for which a public port speaks TLS. */
+    public Set<String> tlsPortHosts() {
+        return shared.table.published().values().stream().map(each -> each.port().tlsHost().toLowerCase(Locale.ROOT))
+                .filter(host -> !host.isEmpty()).collect(Collectors.toSet());
     }
 
     /** Replaces the listener. */

@@ -223,8 +223,13 @@ public final class Hooks {
         Optional<String> obstacle();
     }
 
-    /** Names the hosts that this node's gateway routes now, in lower case. */
+    /** Names the hosts that this node's gateway routes now, in lower case. A wildcard begins with {@code *.}. */
     public interface RoutedHosts {
+        Set<String> hosts();
+    }
+
+    /** Names those of the {@link RoutedHosts} for which a public port of a deployment speaks TLS. */
+    public interface TlsPortHosts {
         Set<String> hosts();
     }
 

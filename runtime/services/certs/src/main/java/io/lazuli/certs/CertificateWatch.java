@@ -37,7 +37,7 @@ final class CertificateWatch implements Runnable {
         List<String> texts = new ArrayList<>(tls.problems());
         Instant now = Instant.ofEpochMilli(clock.epochMillis());
         obstacle = tls.inUse().stream().flatMap(used -> Expiry.obstacle(used, now).stream()).findFirst();
-        tls.inUse().forEach(used -> Expiry.warning(used, now).ifPresent(texts::add));
+        texts.addAll(Expiry.warnings(tls.inUse(), now));
         try {
             updateTrust();
         } catch (IOException e) {

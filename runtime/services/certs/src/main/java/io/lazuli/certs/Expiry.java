@@ -4,7 +4,11 @@ import io.lazuli.net.certificate.Certificates;
 import io.lazuli.net.tls.CloudTls;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** When people must hear of the end of a certificate. Pure. */
 final class Expiry {
@@ -12,6 +16,8 @@ final class Expiry {
     private static final Duration NOTICE = Duration.ofDays(30);
     /** A short-lived certificate is renewed when a third is left, so only less than that is news. */
     private static final int NOTICE_PART_OF_LIFE = 4;
+    /** ACME may have given hundreds that end together. */
+    private static final int MAX_WARNINGS_PER_SOURCE = 3;
 
     private Expiry() {}
 
@@ -29,7 +35,22 @@ final class Expiry {
                 ? Optional.of("the certificate of this node has expired at " + end) : Optional.empty();
     }
 
-    static Optional<String> warning(CloudTls.InUse used, Instant now) {
+    /** Of each source, for those that end first. */
+    static List<String> warnings(List<CloudTls.InUse> inUse, Instant now) {
+        List<String> texts = new ArrayList<>();
+        inUse.stream().sorted(Comparator.comparing(used -> used.certificate().getNotAfter().toInstant()))
+                .collect(Collectors.groupingBy(CloudTls.InUse::source)).forEach((source, certificates) -> {
+                    List<String> all = certificates.stream().flatMap(used -> warning(used, now).stream()).toList();
+                    all.stream().limit(MAX_WARNINGS_PER_SOURCE).forEach(texts::add);
+                    if (all.size() > MAX_WARNINGS_PER_SOURCE) {
+                        texts.add(all.size() + " certificates from " + source
+                                + " end soon or have ended; 'lazuli certs list' shows them");
+                    }
+                });
+        return texts;
+    }
+
+    private static Optional<String> warning(CloudTls.InUse used, Instant now) {
         if (now.isBefore(noticeFrom(used))) {
             return Optional.empty();
         }

@@ -71,9 +71,18 @@ public final class Certificates {
             return false;
         }
         List<String> names = names(certificate);
-        int dot = wanted.indexOf('.');
-        return names.contains(wanted) || dot > 0 && AddressRange.address(wanted).isEmpty()
-                && names.contains("*" + wanted.substring(dot));
+        return names.contains(wanted) || wildcardOver(wanted).filter(names::contains).isPresent();
+    }
+
+    public static boolean isWildcard(String name) {
+        return name.startsWith("*.");
+    }
+
+    /** The wildcard that stands for this normalized host. An address, a single label and a wildcard have none. */
+    public static Optional<String> wildcardOver(String host) {
+        int dot = host.indexOf('.');
+        return dot > 0 && !isWildcard(host) && AddressRange.address(host).isEmpty()
+                ? Optional.of("*" + host.substring(dot)) : Optional.empty();
     }
 
     /** The node that {@link Issuer} has made it for. Empty for a certificate of another tool. */

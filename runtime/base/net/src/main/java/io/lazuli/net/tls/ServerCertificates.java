@@ -24,6 +24,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
@@ -55,6 +56,7 @@ public final class ServerCertificates {
     private final SequencedMap<String, Identity> issued = new LinkedHashMap<>();
     private final SequencedMap<ContextKey, SslContext> contexts = new LinkedHashMap<>();
     private volatile CertificateChoice choice = CertificateChoice.NONE;
+    private volatile Supplier<Set<String>> routedHosts = Set::of;
     private volatile boolean awaitsOrdered;
     private volatile Set<String> renewedHosts = Set.of();
     private volatile Optional<String> acmeThumbprint = Optional.empty();
@@ -84,6 +86,11 @@ public final class ServerCertificates {
         renewedHosts = Set.copyOf(renewed);
         choice = new CertificateChoice(choice.configured(), Map.copyOf(byHost), choice.issuer(), choice.node());
         acmeThumbprint = Optional.of(thumbprint);
+    }
+
+    /** @param hosts those that the gateway routes, with the wildcards. Each handshake asks for them */
+    public void useRoutes(Supplier<Set<String>> hosts) {
+        routedHosts = hosts;
     }
 
     /** Says whether certificates of ACME may be stored that this node has not read yet. */
@@ -144,21 +151,25 @@ public final class ServerCertificates {
         CertificateChoice known = choice;
         Predicate<Identity> usable = identity -> !known.node().map(Identity::chain).equals(Optional.of(identity.chain()))
                 && reservedHosts.stream().noneMatch(reserved -> Certificates.covers(identity.certificate(), reserved));
-        Optional<Identity> chosen = known.given(host, now, usable).or(() -> issue(host, now).filter(usable));
+        Optional<Identity> chosen = Certificates.isWildcard(host) ? Optional.empty()
+                : known.givenOnlyFor(host, now, usable).or(() -> issue(host, now).filter(usable));
         return chosen.isEmpty() ? Optional.empty() : Optional.of(contextOf(chosen.get(), "", false));
     }
 
-    private Optional<Identity> choose(String host) {
+    Optional<Identity> choose(String host) {
         Instant now = Instant.ofEpochMilli(clock.epochMillis());
         CertificateChoice known = choice;
         if (host.equals(PinnedTrust.NODE_SERVER_NAME)) {
             return known.node();
         }
-        return known.given(host, now).or(() -> issue(host, now)).or(() -> known.fallback(host));
+        Set<String> routed = routedHosts.get();
+        return known.given(host, now, routed)
+                .or(() -> Certificates.isWildcard(host) ? Optional.empty() : issue(known.nameToIssue(host, routed), now))
+                .or(() -> known.fallback(host));
     }
 
     private synchronized Optional<Identity> issue(String host, Instant now) {
-        return choice.issuer().filter(issuer -> !host.isEmpty() && !host.startsWith("*") && issuer.permits(host)).map(issuer -> {
+        return choice.issuer().filter(issuer -> !host.isEmpty() && issuer.permits(host)).map(issuer -> {
             Identity kept = issued.get(host);
             boolean lasts = kept != null && kept.isValidAt(now) && kept.isValidAt(now.plus(REISSUE_BEFORE));
             return keep(issued, host, lasts ? kept : issuer.issueToServer(host, now));

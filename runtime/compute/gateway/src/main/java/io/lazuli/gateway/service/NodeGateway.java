@@ -15,6 +15,7 @@ import io.lazuli.kernel.ports.Port;
 import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.net.listen.PortSecurity;
+import io.lazuli.net.tls.CloudTls;
 import io.lazuli.net.tls.TlsMode;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
@@ -65,6 +66,8 @@ public final class NodeGateway implements Service {
         GatewayView view = new View(node.system(), running.place(), security.mode(), state);
         node.provide(Hooks.Withdraw.class, state::withdraw);
         node.provide(Hooks.RoutedHosts.class, gateway::hosts);
+        node.provide(Hooks.TlsPortHosts.class, gateway::tlsPortHosts);
+        node.require(CloudTls.class).certificates().useRoutes(gateway::hosts);
         node.provide(WebUrls.class, view::urls);
         node.routes(routes -> new GatewayRoutes(view).addTo(routes));
     }

@@ -21,23 +21,27 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Authorization;
 import org.shredzone.acme4j.Order;
 import org.shredzone.acme4j.PollableResource;
 import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.Status;
+import org.shredzone.acme4j.challenge.Challenge;
+import org.shredzone.acme4j.challenge.Dns01Challenge;
 import org.shredzone.acme4j.challenge.Http01Challenge;
 import org.shredzone.acme4j.connector.NetworkSettings;
 import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.provider.GenericAcmeProvider;
 import org.shredzone.acme4j.toolbox.JoseUtils;
 
-/** Orders one certificate (RFC 8555). The gateways answer its HTTP-01 challenge without being told of it. Blocks. */
+/**
+ * Orders one certificate (RFC 8555). The gateways answer its HTTP-01 challenge without being told of it. A wildcard takes the
+ * DNS-01 challenge. Blocks.
+ */
 final class AcmeOrder {
 
-    /** Of a whole order. The library's own limit does not cover the body of an answer. */
+    /** Of a whole order, beside the time of the DNS hook. The library's own limit does not cover the body of an answer. */
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Duration MIN_POLL_PAUSE = Duration.ofMillis(500);
     private static final Duration MAX_POLL_PAUSE = Duration.ofSeconds(10);
@@ -53,9 +57,11 @@ final class AcmeOrder {
 
     static Identity place(AcmeSettings settings, Trust trust, AcmeState.Account account, String host)
             throws AcmeException, IOException, GeneralSecurityException, InterruptedException {
+        Optional<DnsHook> hook = settings.dnsHook().filter(any -> Certificates.isWildcard(host));
+        Duration timeout = TIMEOUT.plus(hook.map(DnsHook::maxDuration).orElse(Duration.ZERO));
         HttpClient http = HttpClients.blocking(List.of(settings.directory().toString()), trust).build();
         CompletableFuture<Void> over = new CompletableFuture<Void>()
-                .completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+                .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS);
         over.thenRun(http::shutdownNow);
         try {
             Session session = new Session(settings.directory(), new GenericAcmeProvider() {
@@ -64,12 +70,9 @@ final class AcmeOrder {
                     return http;
                 }
             });
-            // A server that knows the key answers with the account that it has.
-            AccountBuilder login = new AccountBuilder().agreeToTermsOfService().useKeyPair(keysOf(account));
-            settings.contact().ifPresent(login::addEmail);
-            Order order = login.createLogin(session).newOrder().domain(host).create();
+            Order order = AcmeLogin.of(session, settings, keysOf(account)).newOrder().domain(host).create();
             for (Authorization authorization : order.getAuthorizations()) {
-                authorize(authorization);
+                authorize(authorization, host, hook);
             }
             awaitChange(order, Status.PENDING);
             KeyPair keys = PrivateKeys.generate();
@@ -84,7 +87,7 @@ final class AcmeOrder {
             return identity;
         } catch (AcmeException | RuntimeException e) {
             if (over.isDone()) {
-                throw new AcmeException("the order has not ended within " + TIMEOUT.toSeconds() + " s", e);
+                throw new AcmeException("the order has not ended within " + timeout.toSeconds() + " s", e);
             }
             throw e;
         } finally {
@@ -92,15 +95,34 @@ final class AcmeOrder {
         }
     }
 
-    private static void authorize(Authorization authorization) throws AcmeException, InterruptedException {
+    private static void authorize(Authorization authorization, String host, Optional<DnsHook> hook)
+            throws AcmeException, IOException, InterruptedException {
         if (authorization.getStatus() == Status.VALID) {
             return;
         }
-        authorization.findChallenge(Http01Challenge.class)
-                .orElseThrow(() -> new AcmeException("the server offers no HTTP-01 challenge")).trigger();
+        if (hook.isEmpty()) {
+            validate(authorization, authorization.findChallenge(Http01Challenge.class)
+                    .orElseThrow(() -> new AcmeException("the server offers no HTTP-01 challenge")));
+            return;
+        }
+        Dns01Challenge challenge = authorization.findChallenge(Dns01Challenge.class)
+                .orElseThrow(() -> new AcmeException("the server offers no DNS-01 challenge"));
+        // The name comes from the route and the value is a hash, so the server chooses no argument of the hook.
+        String name = challenge.getRRName(host.substring("*.".length()));
+        String value = challenge.getDigest();
+        try {
+            hook.get().present(name, value);
+            validate(authorization, challenge);
+        } finally {
+            hook.get().cleanUp(name, value);
+        }
+    }
+
+    private static void validate(Authorization authorization, Challenge challenge) throws AcmeException, InterruptedException {
+        challenge.trigger();
         if (awaitChange(authorization, Status.PENDING) != Status.VALID) {
             throw refusal("the challenge", authorization.getStatus(),
-                    authorization.findChallenge(Http01Challenge.class).flatMap(Http01Challenge::getError));
+                    authorization.findChallenge(challenge.getClass()).flatMap(Challenge::getError));
         }
     }
 

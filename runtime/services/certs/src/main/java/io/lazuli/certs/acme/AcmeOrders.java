@@ -1,6 +1,7 @@
 package io.lazuli.certs.acme;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.NodeId;
 import io.lazuli.net.certificate.Identity;
 import io.lazuli.net.client.Trust;
 import io.lazuli.service.periodic.Lease;
@@ -28,17 +29,21 @@ final class AcmeOrders implements Lease {
     private static final int INTERVALS_FOR_EDGES = 3;
     private static final long MAX_RETRY_AFTER_MILLIS = Duration.ofDays(7).toMillis();
 
+    private final NodeId node;
     private final AcmeSettings settings;
     private final AcmeDocuments documents;
-    private final Supplier<Set<String>> wanted;
+    private final Supplier<WantedHosts> wanted;
     private final Trust trust;
     private final Clock clock;
     private final String server;
     private final long startedMillis;
     /** Of the keyring, when the stored keys were last looked at. */
     private int mendedGeneration;
+    private boolean lastOrderFailed;
 
-    AcmeOrders(AcmeSettings settings, AcmeDocuments documents, Supplier<Set<String>> wanted, Trust trust, Clock clock) {
+    AcmeOrders(AcmeSettings settings, AcmeDocuments documents, Supplier<WantedHosts> wanted, Trust trust, Clock clock,
+            NodeId node) {
+        this.node = node;
         this.settings = settings;
         this.documents = documents;
         this.wanted = wanted;
@@ -62,11 +67,14 @@ final class AcmeOrders implements Lease {
             mendedGeneration = generation;
             return Optional.empty();
         }
-        Set<String> hosts = wanted.get();
+        Set<String> hosts = wanted.get().toOrder(stored.get(), nowMillis);
         forget(stored.get().obsolete(hosts, nowMillis));
         long ageMillis = Math.abs(nowMillis - stored.get().account().madeAtMillis());
-        Optional<String> due = stored.get().due(hosts, server, startedMillis, nowMillis)
-                .filter(host -> ageMillis >= INTERVALS_FOR_EDGES * settings.checkInterval().toMillis());
+        long edgesMillis = INTERVALS_FOR_EDGES * settings.checkInterval().toMillis();
+        Set<String> orderable = hosts.stream().filter(settings::canOrder).collect(Collectors.toSet());
+        // After a failure the other nodes go first, because their hook or external account may be the one that works.
+        Optional<String> due = stored.get().due(orderable, server, startedMillis, nowMillis - (lastOrderFailed ? edgesMillis : 0))
+                .filter(host -> ageMillis >= edgesMillis);
         String run = UUID.randomUUID().toString();
         return due.flatMap(host -> Optional.of(documents.change(state ->
                 state.due(Set.of(host), server, startedMillis, nowMillis).isEmpty()
@@ -127,7 +135,8 @@ final class AcmeOrders implements Lease {
         @Override
         public void release(Optional<Throwable> failure) {
             long nowMillis = clock.epochMillis();
-            String error = failure.map(cause -> String.valueOf(cause.getMessage())).orElse("");
+            String error = failure.map(cause -> "on " + node.value() + ", " + cause.getMessage()).orElse("");
+            lastOrderFailed = ordered.isEmpty();
             documents.change(state -> ordered.isPresent()
                     ? state.succeeded(run, host, server, ordered.get().certificate(), nowMillis)
                     : state.failed(run, host, error, retryAfterMillis, settings.retries(), nowMillis));

@@ -2,18 +2,40 @@ package io.lazuli.certs.acme;
 
 import com.typesafe.config.Config;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.kernel.config.Redactor;
 import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.net.certificate.Certificates;
 import io.lazuli.net.tls.TlsMode;
 import io.lazuli.net.tls.TlsSettings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.SecretKeySpec;
 
 /** {@code lazuli.tls.acme}, which {@code reference.conf} explains. */
-record AcmeSettings(URI directory, Optional<String> contact, Optional<Path> ca, Backoff retries, Duration checkInterval) {
+record AcmeSettings(URI directory, Optional<String> contact, Optional<Path> ca, Backoff retries, Duration checkInterval,
+        Optional<DnsHook> dnsHook, Optional<ExternalAccount> externalAccount) {
 
     private static final long MAX_PAUSE_MILLIS = Duration.ofHours(12).toMillis();
+    private static final long MAX_DNS_WAIT_MILLIS = Duration.ofMinutes(30).toMillis();
+    /** The hook gets no other variable of the node, because they may hold its secrets. */
+    private static final Pattern HOOK_VARIABLES = Pattern.compile("PATH|HOME|LANG|TMPDIR|(?i:(https?|no)_proxy)");
+
+    /** What a server's operator has given out, to bind ACME accounts to a customer. */
+    record ExternalAccount(String keyId, SecretKey hmacKey) {
+
+        @Override
+        public String toString() {
+            return "ExternalAccount";
+        }
+    }
 
     /** Empty without a directory. */
     static Optional<AcmeSettings> of(Config config) {
@@ -35,6 +57,42 @@ record AcmeSettings(URI directory, Optional<String> contact, Optional<Path> ca, 
         return Optional.of(new AcmeSettings(URI.create(directory), Optional.of(contact).filter(text -> !text.isEmpty()),
                 TlsSettings.path(config, "lazuli.tls.acme.ca"),
                 Backoff.exponential(keys.millisIn("retry-after", 1_000, MAX_PAUSE_MILLIS), MAX_PAUSE_MILLIS),
-                Duration.ofMillis(keys.millisIn("check-interval", 100, 60_000))));
+                Duration.ofMillis(keys.millisIn("check-interval", 100, 60_000)),
+                TlsSettings.path(config, "lazuli.tls.acme.dns-hook").map(program -> readDnsHook(program, keys, config)),
+                readExternalAccount(keys)));
+    }
+
+    /** Whether this node can answer the challenge for that name. */
+    boolean canOrder(String host) {
+        return dnsHook.isPresent() || !Certificates.isWildcard(host);
+    }
+
+    private static DnsHook readDnsHook(Path program, SettingsReader keys, Config config) {
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        environment.keySet().removeIf(HOOK_VARIABLES.asMatchPredicate().negate());
+        keys.stringsByName("dns-hook-secrets").forEach((name, value) -> {
+            if (!name.matches("[A-Za-z_][A-Za-z0-9_]*") || value.contains("\0")) {
+                throw keys.wrong("dns-hook-secrets", "must have names of letters, digits and _, and values without NUL");
+            }
+            environment.put(name, value);
+        });
+        return new DnsHook(program, Map.copyOf(environment),
+                Duration.ofMillis(keys.millisIn("dns-hook-timeout", 1_000, MAX_DNS_WAIT_MILLIS)),
+                Duration.ofMillis(keys.millisIn("dns-propagation-delay", 0, MAX_DNS_WAIT_MILLIS)),
+                new Redactor(config, environment, List.of()));
+    }
+
+    private static Optional<ExternalAccount> readExternalAccount(SettingsReader keys) {
+        String keyId = keys.stringOrEmpty("eab-key-id").strip();
+        String hmacKey = keys.stringOrEmpty("eab-hmac-key").strip();
+        if (keyId.isEmpty() != hmacKey.isEmpty()) {
+            throw keys.wrong("eab-key-id", "and eab-hmac-key must be set together");
+        }
+        try {
+            return keyId.isEmpty() ? Optional.empty() : Optional.of(new ExternalAccount(keyId,
+                    new SecretKeySpec(Base64.getUrlDecoder().decode(hmacKey.replace('+', '-').replace('/', '_')), "HMAC")));
+        } catch (IllegalArgumentException quotesTheKey) {
+            throw keys.wrong("eab-hmac-key", "must be Base64, as the server's operator has given it");
+        }
     }
 }

@@ -62,14 +62,15 @@ record AcmeState(Account account, String runner, long leaseEndMillis, Map<String
     /**
      * The host that has waited longest for its order, unless an order is under way. A node that was started with another server
      * since the last order asks that at once, as after a trial with a staging server. Nodes that disagree do so only once.
+     * Of new names the wildcards go first, which spares the orders of the hosts below them.
      */
     Optional<String> due(Set<String> wanted, String server, long startedMillis, long nowMillis) {
-        if (!runner.isEmpty() && nowMillis < leaseEndMillis) {
+        if (isOrdering(nowMillis)) {
             return Optional.empty();
         }
         ToLongFunction<String> dueMillis = host ->
                 of(host).server().equals(server) || of(host).askedMillis() >= startedMillis ? of(host).dueMillis() : 0;
-        return wanted.stream().filter(host -> hosts.containsKey(host) || hosts.size() < MAX_HOSTS)
+        return wanted.stream().filter(this::hasRoomFor)
                 .filter(host -> dueMillis.applyAsLong(host) <= nowMillis)
                 .min(Comparator.comparingLong(dueMillis).thenComparing(Comparator.naturalOrder()));
     }
@@ -128,7 +129,15 @@ record AcmeState(Account account, String runner, long leaseEndMillis, Map<String
         return new AcmeState(fresh, runner, leaseEndMillis, due);
     }
 
-    private Host of(String host) {
+    boolean isOrdering(long nowMillis) {
+        return !runner.isEmpty() && nowMillis < leaseEndMillis;
+    }
+
+    boolean hasRoomFor(String host) {
+        return hosts.containsKey(host) || hosts.size() < MAX_HOSTS;
+    }
+
+    Host of(String host) {
         return hosts.getOrDefault(host, Host.NEW);
     }
 

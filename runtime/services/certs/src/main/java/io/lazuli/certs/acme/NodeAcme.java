@@ -10,7 +10,6 @@ import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.keys.Keyring;
 import io.lazuli.service.periodic.Periodic;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -33,14 +32,16 @@ public final class NodeAcme implements Service {
         AcmeSettings.of(node.config()).ifPresent(settings -> {
             CloudTls tls = node.require(CloudTls.class);
             Hooks.RoutedHosts routed = node.require(Hooks.RoutedHosts.class);
-            Supplier<Set<String>> wanted = () -> routed.hosts().stream().filter(AcmeState::isOrderable)
-                    .filter(host -> !tls.certificates().isConfigured(host)).collect(Collectors.toSet());
+            Hooks.TlsPortHosts ofPorts = node.require(Hooks.TlsPortHosts.class);
+            Supplier<WantedHosts> wanted = () -> new WantedHosts(routed.hosts().stream().filter(AcmeState::isOrderable)
+                    .filter(host -> !tls.certificates().isConfigured(host)).collect(Collectors.toSet()), ofPorts.hosts());
             AcmeDocuments documents = new AcmeDocuments(node.documents(), node.require(Keyring.class));
-            OrderedCertificates ordered = new OrderedCertificates(documents, wanted, tls.certificates(), node.warnings());
+            OrderedCertificates ordered = new OrderedCertificates(documents, wanted, tls.certificates(),
+                    new AcmeWarnings(node.warnings(), settings.dnsHook().isPresent()), node.clock());
             tls.certificates().awaitOrdered(true);
             node.repeat(new Periodic.OnEveryNode("acme-certificates", settings.checkInterval(), ordered));
             node.repeat(new Periodic.ByLease("acme-orders", settings.checkInterval(),
-                    new AcmeOrders(settings, documents, wanted, tls.trust(), node.clock())));
+                    new AcmeOrders(settings, documents, wanted, tls.trust(), node.clock(), node.place().id())));
         });
     }
 

@@ -1,36 +1,31 @@
 package io.lazuli.certs.acme;
 
-import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.kernel.Clock;
 import io.lazuli.net.certificate.Certificates;
 import io.lazuli.net.certificate.Identity;
 import io.lazuli.net.tls.ServerCertificates;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Gives an edge node the certificates that the cloud has ordered, and warns of orders that fail. One thread, which may block. */
+/** Gives an edge node the certificates that the cloud has ordered. One thread, which may block. */
 final class OrderedCertificates implements Runnable {
 
-    private static final String WARNING = "acme";
-    private static final int MAX_NAMED_HOSTS = 3;
-
     private final AcmeDocuments documents;
-    private final Supplier<Set<String>> wanted;
+    private final Supplier<WantedHosts> wanted;
     private final ServerCertificates served;
-    private final NodeWarnings warnings;
+    private final AcmeWarnings warnings;
+    private final Clock clock;
 
-    OrderedCertificates(AcmeDocuments documents, Supplier<Set<String>> wanted, ServerCertificates served, NodeWarnings warnings) {
+    OrderedCertificates(AcmeDocuments documents, Supplier<WantedHosts> wanted, ServerCertificates served, AcmeWarnings warnings,
+            Clock clock) {
         this.documents = documents;
         this.wanted = wanted;
         this.served = served;
         this.warnings = warnings;
+        this.clock = clock;
     }
 
     @Override
@@ -40,36 +35,32 @@ final class OrderedCertificates implements Runnable {
     }
 
     private void follow(AcmeState state) {
-        Map<String, Identity> ordered = new HashMap<>();
-        List<String> problems = new ArrayList<>();
-        Set<String> routed = wanted.get();
-        // Also those that are not routed: a node that has just started learns its routes later.
-        for (String host : Stream.concat(routed.stream(), state.hosts().keySet().stream()).distinct().sorted().toList()) {
-            AcmeState.Host stored = state.hosts().getOrDefault(host, AcmeState.Host.NEW);
-            Optional.ofNullable(served.ordered().get(host)).ifPresent(known -> ordered.put(host, known));
-            try {
-                if (!stored.serial().isEmpty()
-                        && !(ordered.containsKey(host)
-                        && Certificates.serial(ordered.get(host).certificate()).equals(stored.serial()))) {
+        long nowMillis = clock.epochMillis();
+        WantedHosts hosts = wanted.get();
+        Map<String, Identity> ordered = new HashMap<>(served.ordered());
+        ordered.keySet().removeIf(host -> !hosts.routed().contains(host) && !state.hosts().containsKey(host));
+        Map<String, String> unreadable = new HashMap<>();
+        // Also those that are not routed: a node that has just started learns its routes later. Wildcards are sorted first.
+        for (String host : state.hosts().keySet().stream().sorted().toList()) {
+            if (hosts.isServedByWildcard(host, state, nowMillis)
+                    && Certificates.wildcardOver(host).filter(ordered::containsKey).isPresent()) {
+                // Its own certificate is no longer renewed, nor replaced after a theft.
+                ordered.remove(host);
+            } else if (isNew(state.of(host).serial(), ordered.get(host))) {
+                try {
                     ordered.put(host, documents.certificate(host));
+                } catch (IOException e) {
+                    unreadable.put(host, e.getMessage());
                 }
-            } catch (IOException e) {
-                problems.add(host + " (its stored certificate cannot be used: " + e.getMessage() + ")");
-            }
-            if (!stored.error().isEmpty() && routed.contains(host)) {
-                problems.add(host + " (" + stored.error().replace("; ", ", ") + ")");
-            } else if (!state.hosts().containsKey(host) && state.hosts().size() >= AcmeState.MAX_HOSTS) {
-                problems.add(host + " (a cloud orders for at most " + AcmeState.MAX_HOSTS + " hosts)");
             }
         }
-        served.useOrdered(ordered, routed, state.account().thumbprint());
-        if (problems.isEmpty()) {
-            warnings.clear(WARNING);
-        } else {
-            warnings.raise(WARNING, "ACME has given no new certificate for "
-                    + problems.stream().limit(MAX_NAMED_HOSTS).collect(Collectors.joining(", "))
-                    + (problems.size() > MAX_NAMED_HOSTS ? " and " + (problems.size() - MAX_NAMED_HOSTS) + " more" : "")
-                    + "; the cloud tries again, and port 80 of each host must lead to the gateway");
-        }
+        Set<String> renewed = hosts.toOrder(state, nowMillis);
+        served.useOrdered(ordered, renewed, state.account().thumbprint());
+        warnings.check(state, renewed, unreadable, nowMillis);
+    }
+
+    /** @param known null if there is none */
+    private static boolean isNew(String serial, Identity known) {
+        return !serial.isEmpty() && (known == null || !Certificates.serial(known.certificate()).equals(serial));
     }
 }
