@@ -131,7 +131,8 @@ class WireRoundTripTest {
                 15, "io.lazuli.(cluster|entity|monitor).", 16, "io.lazuli.storage.", 17, "io.lazuli.gateway.", 19, "io.lazuli.fabric.",
                 20, "io.lazuli.storage.workflow."));
         ranges.putAll(Map.of(21, "io.lazuli.host.", 22, "io.lazuli.fabric.", 23, "io.lazuli.(database|api.backup|api.database).",
-                24, "io.lazuli.database.", 25, "io.lazuli.builder.", 26, "io.lazuli.(shell|host.session)."));
+                24, "io.lazuli.database.", 25, "io.lazuli.builder.", 26, "io.lazuli.(shell|host.session).",
+                27, "io.lazuli.host.", 28, "io.lazuli.fabric."));
         WireRegistry.load(WireRoundTripTest.class.getClassLoader()).types().headMap(TestWireCatalog.FIRST_NUMBER).forEach((number, type) ->
                 assertTrue(type.getName().matches(ranges.get(number / 100) + ".*") || type.getName().matches(withoutCatalog),
                         number + " " + type.getName()));

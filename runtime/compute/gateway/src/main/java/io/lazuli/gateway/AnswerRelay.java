@@ -1,13 +1,19 @@
 package io.lazuli.gateway;
 
+import io.lazuli.gateway.grpc.GrpcCall;
+import io.lazuli.gateway.grpc.GrpcHeaders;
+import io.lazuli.gateway.grpc.GrpcStatus;
 import io.lazuli.gateway.http.AnswerDecoder;
 import io.lazuli.gateway.http.HopByHop;
 import io.lazuli.gateway.http.OwnCookies;
 import io.lazuli.gateway.http.RequestHead;
+import io.lazuli.gateway.policy.GzipEncoder;
+import io.lazuli.gateway.policy.GzipNegotiation;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.DefaultLastHttpContent;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -17,7 +23,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 
-/** Passes the answer to one request on, in the framing that the client understands. */
+/** Passes the answer to one request on, compresses it if its role asks for that, and counts its bytes. */
 final class AnswerRelay {
 
     private static final int MAX_STATUS = 999;
@@ -29,6 +35,10 @@ final class AnswerRelay {
     private final Downstream client;
     private final RequestHead request;
     private final Expectation expectation;
+    /** Each of these three is null unless it applies. */
+    private final GrpcCall call;
+    private final GzipNegotiation compression;
+    private GzipEncoder gzip;
     private int status;
     private boolean eventStream;
     private long upstreamIdleNanos;
@@ -36,18 +46,20 @@ final class AnswerRelay {
     private long unreportedBytesOut;
     private boolean reported;
 
-    AnswerRelay(ProxyLoop loop, Downstream client, RequestHead request, Expectation expectation) {
+    AnswerRelay(ProxyLoop loop, Downstream client, RequestHead request, Expectation expectation, GrpcCall call,
+            boolean compresses) {
         this.loop = loop;
         this.client = client;
         this.request = request;
         this.expectation = expectation;
+        this.call = call;
+        compression = compresses && call == null ? new GzipNegotiation(request) : null;
     }
 
     /** @param message from the {@code AnswerDecoder} */
     Progress pass(Object message) {
         if (message instanceof ByteBuf tunnelled) {
-            unreportedBytesOut += tunnelled.readableBytes();
-            client.writeBody(tunnelled);
+            write(tunnelled);
             return Progress.MORE;
         }
         if (message instanceof HttpResponse head) {
@@ -57,13 +69,36 @@ final class AnswerRelay {
         if (content.decoderResult().isFailure()) {
             return Progress.INVALID;
         }
-        unreportedBytesOut += content.content().readableBytes();
-        client.writeBody(content.content());
+        passBody(content.content());
         if (content instanceof LastHttpContent last && begun() && !tunnel()) {
             endBody(last.trailingHeaders());
             return Progress.COMPLETE;
         }
         return Progress.MORE;
+    }
+
+    private void passBody(ByteBuf content) {
+        if (call != null) {
+            call.answerBody(content);
+        }
+        if (gzip == null) {
+            write(content);
+        } else {
+            writeAndRelease(gzip.encode(content));
+        }
+    }
+
+    private void write(ByteBuf content) {
+        unreportedBytesOut += content.readableBytes();
+        client.writeBody(content);
+    }
+
+    private void writeAndRelease(ByteBuf content) {
+        try {
+            write(content);
+        } finally {
+            content.release();
+        }
     }
 
     void passWhole(HttpResponse head, byte[] body) {
@@ -121,20 +156,61 @@ final class AnswerRelay {
         if (headers.contains(HttpHeaderNames.TRANSFER_ENCODING) || status == HttpResponseStatus.NO_CONTENT.code()) {
             headers.remove(HttpHeaderNames.CONTENT_LENGTH);
         }
+        HopByHop.replace(headers, false, false);
+        if (call != null) {
+            call.answerHead(head);
+        }
+        if (compression != null && compression.negotiate(head) && (request.isHead() || loop.shared.gzipEncoders.tryAcquire())) {
+            gzip = request.isHead() ? null : new GzipEncoder();
+            GzipNegotiation.markCompressed(headers);
+        }
         boolean openEnded = !AnswerDecoder.hasNoBody(status, request.isHead())
                 && !headers.contains(HttpHeaderNames.CONTENT_LENGTH);
         // Events that answer a POST are its result. The client cannot connect again for the rest.
         eventStream = openEnded && request.method().equals(HttpMethod.GET)
                 && headers.get(HttpHeaderNames.CONTENT_TYPE, "").regionMatches(true, 0, EVENT_STREAM, 0, EVENT_STREAM.length());
-        HopByHop.replace(headers, false, false);
         client.beginAnswer(head, openEnded);
     }
 
     void endBody(HttpHeaders trailers) {
+        if (call != null) {
+            call.answerTrailers(trailers);
+        }
+        if (gzip != null) {
+            writeAndRelease(gzip.finish());
+            close();
+        }
         client.endBody(trailers);
     }
 
+    /** Ends a gRPC call in the place of its instance. */
+    void endCall(GrpcStatus result, String message) {
+        if (call.hasForeignAnswer()) {
+            client.cutAnswer();
+            return;
+        }
+        if (begun()) {
+            client.endBody(GrpcHeaders.trailers(result, message));
+        } else {
+            client.beginAnswer(GrpcHeaders.trailersOnly(result, message), false);
+            client.endBody(EmptyHttpHeaders.INSTANCE);
+        }
+        client.endAnswer();
+    }
+
+    /** Must be called when the request ends. */
+    void close() {
+        if (gzip != null) {
+            gzip.close();
+            gzip = null;
+            loop.shared.gzipEncoders.release();
+        }
+    }
+
     void flush() {
+        if (gzip != null) {
+            writeAndRelease(gzip.flush());
+        }
         client.flush();
     }
 
@@ -158,17 +234,18 @@ final class AnswerRelay {
         return status != 0;
     }
 
+    /** For a gRPC call this is the equivalent of its own status. */
     int status() {
-        return status;
+        return call == null || call.hasForeignAnswer() ? status : call.status().httpStatus();
     }
 
     boolean tunnel() {
         return status == HttpResponseStatus.SWITCHING_PROTOCOLS.code();
     }
 
-    /** Whether this is a WebSocket or an event stream, which do not end by themselves. */
+    /** Whether this is a WebSocket, an event stream or a stream of gRPC, which may not end by themselves. */
     boolean stream() {
-        return eventStream || tunnel();
+        return eventStream || tunnel() || (call != null && call.isStream());
     }
 
     /** How long the connection to the instance may be kept afterwards. */

@@ -1,5 +1,7 @@
 package io.lazuli.gateway;
 
+import io.lazuli.gateway.grpc.GrpcCall;
+import io.lazuli.gateway.grpc.GrpcStatus;
 import io.lazuli.gateway.http.Page;
 import io.lazuli.gateway.http.RequestHead;
 import io.lazuli.gateway.http.ScopedCookies;
@@ -10,7 +12,9 @@ import io.lazuli.gateway.routing.Upstream;
 import io.lazuli.gateway.signin.GuardedRequest;
 import io.lazuli.gateway.signin.Origins;
 import io.lazuli.host.EntityShortcut;
+import io.lazuli.host.HttpProtocol;
 import io.lazuli.host.SignInRule;
+import io.lazuli.host.WebRoleInfo;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
@@ -19,6 +23,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The state machine of one request, from its sign-in to the end of its answer. Runs on the client's event loop. */
@@ -37,10 +42,12 @@ final class Exchange implements RequestForwarder.Listener {
     private final SharedState shared;
     private final Downstream client;
     private final RequestHead request;
-    private final RouteTable.Match match;
-    private final boolean https;
-    private final boolean local;
+    private final RoutedRequest routed;
     private final Access access;
+    private final RequestPolicy policy;
+    private final EffectiveLimits limits;
+    /** Null for any other request. */
+    private final GrpcCall call;
     private final boolean scopesCookies;
     private final Expectation expectation;
     private final long startNanos;
@@ -49,7 +56,10 @@ final class Exchange implements RequestForwarder.Listener {
     private final RequestForwarder forwarder;
     private final RequestAccounting accounting;
     private State state = State.CHOOSING;
+    /** The role of its route, also if the staged version serves it. */
     private ServedRole role;
+    /** The live or staged role of its last attempt. */
+    private WebRoleInfo side;
     /** Null while the request has met no rule of sign-in. */
     private Admission admission;
     /** Null until the request first finds no instance. */
@@ -58,34 +68,42 @@ final class Exchange implements RequestForwarder.Listener {
     private RouteTable reviewedTable;
     private long bodyBytes;
 
-    /** @param https whether the browser speaks it, perhaps to a proxy */
-    Exchange(ProxyLoop loop, Downstream client, RequestHead request, String requestId, RouteTable.Match match,
-            boolean https, Access access, boolean local) {
-        this.local = local;
-        this.access = access;
+    Exchange(ProxyLoop loop, Downstream client, RoutedRequest routed) {
         this.loop = loop;
         this.client = client;
-        this.request = request;
-        this.match = match;
-        this.https = https;
+        this.routed = routed;
+        RouteTable.Match match = routed.match();
+        request = routed.head();
+        access = routed.access();
         shared = loop.shared;
         role = access.narrow(match.role(), shared.table);
+        side = role.info();
+        policy = new RequestPolicy(shared, routed);
+        limits = EffectiveLimits.of(role.info().policy().limits(), shared.settings);
         scopesCookies = access.byTunnel() ? !shared.table.isTunnelHostOf(role.info(), request.target().host())
                 : !match.strippedPrefix().isEmpty() && role.info().exposure().hasOwnNetwork() && access.project().isEmpty();
         expectation = new Expectation(request, loop.times);
         startNanos = loop.nowNanos();
         replay = new ReplayBuffer(loop.limits, shared.replayBytes);
-        answer = new AnswerRelay(loop, client, request, expectation);
-        forwarder = new RequestForwarder(loop, client, request, match, https, expectation, replay, answer, startNanos, this);
-        accounting = new RequestAccounting(shared, role.info(), request, requestId, startNanos);
+        call = client.isGrpc() ? new GrpcCall(request.headers(), startNanos) : null;
+        answer = new AnswerRelay(loop, client, request, expectation, call, role.info().policy().compression());
+        forwarder = new RequestForwarder(
+                loop, client, request, match, routed.https(), expectation, replay, answer, startNanos, this);
+        accounting = new RequestAccounting(shared, role.info(), request, routed.id(), startNanos);
     }
 
     void begin() {
         if (scopesCookies) {
             ScopedCookies.keepOwn(request.headers(), role.info().deployment());
         }
-        if (!mayReach(role)) {
-            fail(Pages.WRONG_NETWORK);
+        Optional<Page> refusal = mayReach(role) ? policy.throttle(startNanos) : Optional.of(Pages.WRONG_NETWORK);
+        Optional<Page> redirect = call == null ? policy.redirect() : Optional.empty();
+        if (refusal.isPresent()) {
+            fail(refusal.get());
+        } else if (redirect.isPresent()) {
+            answerWith(redirect.get());
+        } else if (policy.isInMaintenance(role)) {
+            turnAway();
         } else if (role.signIn().isEmpty()) {
             proceed(startNanos);
         } else {
@@ -110,8 +128,8 @@ final class Exchange implements RequestForwarder.Listener {
             return;
         }
         Origins.Origin origin = access.byPrivateName() ? shared.origins.ofPrivateName(request.target())
-                : shared.origins.of(request.target(), shared.table, https, local);
-        GuardedRequest visit = new GuardedRequest(request, match, origin);
+                : shared.origins.of(request.target(), shared.table, routed.https(), routed.local());
+        GuardedRequest visit = new GuardedRequest(request, routed.match(), origin);
         admission = new Admission(loop, visit, rules, startNanos);
         admission.decide(this::admitted, this::flushRequest);
     }
@@ -121,7 +139,7 @@ final class Exchange implements RequestForwarder.Listener {
             return;
         }
         if (ownAnswer.isPresent()) {
-            fail(ownAnswer.get());
+            answerWith(ownAnswer.get());
         } else {
             enter(State.CHOOSING);
             role = currentRole();
@@ -150,8 +168,8 @@ final class Exchange implements RequestForwarder.Listener {
 
     private void proceed(long nowNanos) {
         accounting.countIn(role.demand(), nowNanos);
-        if (request.bodyBytes() > loop.limits.bodyBytes()) {
-            fail(Page.bodyTooLarge(loop.limits.bodyBytes()));
+        if (request.bodyBytes() > limits.bodyBytes()) {
+            fail(Page.bodyTooLarge(limits.bodyBytes()));
         } else if (ShortcutCommands.isCandidate(role.info(), request)) {
             enter(State.READING_COMMAND);
             client.resumeBody();
@@ -172,7 +190,8 @@ final class Exchange implements RequestForwarder.Listener {
         // The shortcut may end at any instance.
         boolean barred = role.ready().isEmpty() || role.instances().size() != shared.table.role(role.info()).instances().size();
         Optional<CompletionStage<EntityShortcut.Answer>> taken = barred ? Optional.empty() : shared.entities
-                .offer(role.info(), request.target().below(match.strippedPrefix()), ByteBufUtil.getBytes(replay.content()));
+                .offer(role.info(), request.target().below(routed.match().strippedPrefix()),
+                        ByteBufUtil.getBytes(replay.content()));
         if (taken.isEmpty()) {
             enter(State.CHOOSING);
             dispatch(loop.nowNanos());
@@ -189,7 +208,7 @@ final class Exchange implements RequestForwarder.Listener {
             accounting.answered(loop.nowNanos());
             accounting.reached(answered.instance());
             HttpResponse head = loop.shortcutCommands.head(answered.response(), shared.clock.epochMillis());
-            amendForSignIn(head);
+            amend(head);
             answer.passWhole(head, answered.response().body());
             answerCompleted();
         }
@@ -199,12 +218,21 @@ final class Exchange implements RequestForwarder.Listener {
         if (admitAgain(SignInRule.OFF)) {
             return;
         }
-        if (forwarder.acquire(role, nowNanos)) {
+        if (policy.isInMaintenance(role)) {
+            turnAway();
+        } else if (acquireInstance(nowNanos)) {
             enter(State.CONNECTING);
             forwarder.connect(nowNanos);
         } else {
             awaitInstance(nowNanos);
         }
+    }
+
+    private boolean acquireInstance(long nowNanos) {
+        Optional<ServedRole> staged = policy.stagedRole(role);
+        boolean onStaged = staged.isPresent() && forwarder.acquire(staged.get(), nowNanos);
+        side = (onStaged ? staged.get() : role).info();
+        return onStaged || forwarder.acquire(role, nowNanos);
     }
 
     private void awaitInstance(long nowNanos) {
@@ -240,8 +268,15 @@ final class Exchange implements RequestForwarder.Listener {
         if (admitAgain(forwarder.upstream().listed().signIn())) {
             return;
         }
+        if (isBodyTooLarge()) {
+            fail(Page.bodyTooLarge(limits.bodyBytes()));
+            return;
+        }
         enter(State.SENT);
         long nowNanos = loop.nowNanos();
+        if (call != null) {
+            call.sending(nowNanos);
+        }
         accounting.sent(nowNanos);
         accounting.reached(forwarder.upstream().name());
         forwarder.send(role.info().entities(), admission == null ? "" : admission.headerLines(), bodyBytes > 0, nowNanos);
@@ -258,8 +293,11 @@ final class Exchange implements RequestForwarder.Listener {
     void bodyReceived(ByteBuf content) {
         bodyBytes += content.readableBytes();
         answer.received(content.readableBytes());
-        if (bodyBytes > loop.limits.bodyBytes()) {
-            fail(Page.bodyTooLarge(loop.limits.bodyBytes()));
+        if (call != null) {
+            call.requestBody(content);
+        }
+        if (isBodyTooLarge()) {
+            fail(Page.bodyTooLarge(limits.bodyBytes()));
             return;
         }
         Optional<Page> refusal = state == State.WAITING ? wait.grow(role, content.readableBytes()) : Optional.empty();
@@ -275,6 +313,13 @@ final class Exchange implements RequestForwarder.Listener {
         } else if (state != State.READING_COMMAND && !client.requestComplete()) {
             client.pauseBody();
         }
+    }
+
+    /** Any client can claim to speak gRPC, so only an instance that declares it gets a limit for each message. */
+    private boolean isBodyTooLarge() {
+        Upstream chosen = forwarder.upstream();
+        boolean perMessage = call != null && (chosen == null || chosen.listed().protocol() == HttpProtocol.GRPC);
+        return (perMessage ? call.largestRequestMessageBytes() : bodyBytes) > limits.bodyBytes();
     }
 
     void tunnelReceived(ByteBuf content) {
@@ -298,11 +343,12 @@ final class Exchange implements RequestForwarder.Listener {
             ScopedCookies.mark(head.headers(), role.info().deployment());
         }
         if (!interim) {
-            amendForSignIn(head);
+            amend(head);
         }
     }
 
-    private void amendForSignIn(HttpResponse head) {
+    private void amend(HttpResponse head) {
+        policy.amend(head.headers(), side.staged());
         if (admission != null) {
             admission.amend(head.headers());
         }
@@ -318,68 +364,102 @@ final class Exchange implements RequestForwarder.Listener {
         if (state == State.SENT && answer.tunnel()) {
             forwarder.closeTunnel();
         }
-        end(answer.begun() ? answer.status() : STATUS_CLIENT_LEFT);
+        if (call != null) {
+            end(call.statusOfCancel(loop.nowNanos()).httpStatus());
+        } else {
+            end(answer.begun() ? answer.status() : STATUS_CLIENT_LEFT);
+        }
     }
 
     /** Acts on the time that has passed, and on changes of instances. */
     void review(long nowNanos) {
-        long silentNanos = client.silentNanos(nowNanos);
-        if (state == State.ADMITTING) {
-            if (silentNanos >= loop.times.silenceNanos()) {
-                fail(Pages.NO_SIGN_IN);
-            }
-            return;
+        if (call != null && call.isOverdue(nowNanos)) {
+            fail(timedOut());
+        } else if (state != State.ADMITTING) {
+            reviewAdmitted(nowNanos);
+        } else if (client.silentNanos(nowNanos) >= loop.times.silenceNanos()) {
+            fail(Pages.NO_SIGN_IN);
         }
+    }
+
+    private void reviewAdmitted(long nowNanos) {
+        long silentNanos = client.silentNanos(nowNanos);
         if (admission != null) {
             admission.review(nowNanos, this::expel);
         }
         answer.reportTraffic(role.info().deployment());
         askForBodyIfDue(nowNanos);
-        ServedRole current = role;
         if (reviewedTable != shared.table) {
             reviewedTable = shared.table;
-            current = currentRole();
-            if (!mayReach(current) && (state == State.WAITING || answer.stream())) {
-                expel(Pages.WRONG_NETWORK);
-                return;
-            }
+            role = currentRole();
             // A WebSocket can be older than its role's rule.
-            accounting.countIn(current.demand(), nowNanos);
+            accounting.countIn(role.demand(), nowNanos);
         }
-        if (state == State.WAITING) {
-            role = current;
+        boolean mayLast = state == State.WAITING || answer.stream();
+        if (mayLast && !mayReach(role)) {
+            expel(Pages.WRONG_NETWORK);
+        } else if (mayLast && policy.isInMaintenance(role)) {
+            turnAway();
+        } else if (state == State.WAITING) {
             // A request that can be held no longer skips its line, because a Ready instance is better than a refusal.
             if (!wait.isHeld() || !wait.mayStayHeld(role, forwarder.waitedNanos(nowNanos), nowNanos)) {
                 dispatchAgain();
             }
-        } else if (state == State.READING_COMMAND || state == State.SHORTCUT) {
-            if (silentNanos >= loop.times.silenceNanos()) {
-                fail(state == State.SHORTCUT ? timedOut() : Pages.CLIENT_TOO_SLOW);
-            }
-        } else if (answer.stream()) {
-            if (forwarder.upstream().withdrawnFor(loop.times.streamGraceNanos(), nowNanos)
-                    || silentNanos >= loop.times.streamSilenceNanos() || !hasPassed(currentRole().signIn())) {
+        } else if (state == State.CONNECTING || state == State.SENT) {
+            reviewAttempt(forwarder.upstream(), silentNanos, nowNanos);
+        } else if (silentNanos >= limits.silenceNanos()) {
+            fail(state == State.SHORTCUT ? timedOut() : Pages.CLIENT_TOO_SLOW);
+        }
+    }
+
+    private void reviewAttempt(Upstream upstream, long silentNanos, long nowNanos) {
+        if (isReconnectable()) {
+            if (upstream.withdrawnFor(loop.times.streamGraceNanos(), nowNanos) || silentNanos >= limits.streamSilenceNanos()
+                    || !hasPassed(role.signIn())) {
                 endStream();
             }
-        } else if (forwarder.upstream().availability() == Upstream.Availability.LOST && forwarder.mayRepeat()
-                && (state == State.CONNECTING || !currentRole().ready().isEmpty())) {
+        } else if (upstream.availability() == Upstream.Availability.LOST && forwarder.mayRepeat()
+                && (state == State.CONNECTING || !role.ready().isEmpty())) {
             forwarder.tryAnother();
-        } else if (state == State.SENT && silentNanos >= loop.times.silenceNanos()) {
+        } else if (state == State.SENT && call != null && upstream.listed().protocol().isHttp2()) {
+            reviewCall(upstream, silentNanos, nowNanos);
+        } else if (state == State.SENT && silentNanos >= limits.silenceNanos()) {
             boolean awaitsBody = !client.requestComplete() && backlogBytes() == 0 && !expectation.isOpen();
             fail(awaitsBody || client.backlogBytes() > 0 ? Pages.CLIENT_TOO_SLOW : timedOut());
         }
     }
 
-    /** Its sender has been disabled, has signed out or has left the group. */
+    /** A quiet stream looks like a slow unary call, so both have the same timeouts. */
+    private void reviewCall(Upstream upstream, long silentNanos, long nowNanos) {
+        if (upstream.withdrawnFor(TimeUnit.MILLISECONDS.toNanos(upstream.listed().stopTimeoutMillis()), nowNanos)
+                || upstream.lostFor(limits.silenceNanos(), nowNanos)) {
+            endCall(GrpcStatus.UNAVAILABLE, "The instance is no longer ready.");
+        } else if (silentNanos >= limits.streamSilenceNanos()) {
+            endCall(GrpcStatus.UNAVAILABLE, "The call has been silent for too long.");
+        } else if (call.isStream() && !hasPassed(role.signIn())) {
+            endCall(GrpcStatus.UNAVAILABLE, "The sign-in has changed.");
+        }
+    }
+
+    /** Whether this is a WebSocket or an event stream. Those are ended without an error, and their clients connect again. */
+    private boolean isReconnectable() {
+        return call == null && answer.stream();
+    }
+
+    /** Ends a request that would no longer be admitted. */
     private void expel(Page page) {
         if (state == State.ENDED) {
             return;
         }
-        if (answer.stream()) {
+        if (isReconnectable()) {
             endStream();
         } else {
-            fail(page);
+            answerWith(page);
         }
+    }
+
+    private void turnAway() {
+        expel(Pages.MAINTENANCE);
     }
 
     private Page timedOut() {
@@ -387,9 +467,9 @@ final class Exchange implements RequestForwarder.Listener {
     }
 
     void stop(boolean force) {
-        if (answer.stream()) {
+        if (isReconnectable()) {
             endStream();
-        } else if (force) {
+        } else if (force || answer.stream()) {
             fail(Pages.STOPPED);
         }
     }
@@ -399,23 +479,45 @@ final class Exchange implements RequestForwarder.Listener {
         return state == State.SENT ? forwarder.backlogBytes() : replay.length();
     }
 
+    /** Ends the request with an error of the gateway, on the deployment's own page if it has one. */
     void fail(Page page) {
+        answerWith(page);
+    }
+
+    private void endCall(GrpcStatus status, String message) {
+        end(status.httpStatus());
+        answer.endCall(status, message);
+    }
+
+    private void answerWith(Page page) {
+        if (call != null) {
+            endCall(GrpcStatus.ofRefusal(page.status()), page.text());
+            return;
+        }
         end(page.status().code());
         if (answer.begun()) {
             client.cutAnswer();
         } else {
-            client.answer(page);
+            client.answer(policy.amend(page));
         }
     }
 
     @Override
     public void streamReset(long errorCode) {
-        instanceFailed("reset the stream with the error " + errorCode);
+        String reason = "reset the stream with the error " + errorCode;
+        if (call == null) {
+            instanceFailed(reason);
+        } else {
+            GrpcStatus status = call.statusOfReset(errorCode, forwarder.upstream().ready(), loop.nowNanos());
+            endCall(status, "The instance " + reason + ".");
+        }
     }
 
     @Override
     public void instanceFailed(String reason) {
-        fail(shared.pages.failed(HttpResponseStatus.BAD_GATEWAY, role, reason));
+        boolean undeclared = call != null && role.instances().stream().anyMatch(instance -> !instance.protocol().isHttp2());
+        fail(shared.pages.failed(HttpResponseStatus.BAD_GATEWAY, role,
+                undeclared ? reason + ". A gRPC server needs the key protocol = grpc" : reason));
     }
 
     @Override
@@ -440,7 +542,8 @@ final class Exchange implements RequestForwarder.Listener {
         accounting.countIn(null, nowNanos);
         enter(State.ENDED);
         replay.discard();
-        accounting.report(role.info(), status, times);
+        answer.close();
+        accounting.report(side, status, times);
         forwarder.leaveUpstream();
     }
 

@@ -186,6 +186,11 @@ public final class Gateway implements AutoCloseable {
         shared.cloudNames = hosts;
     }
 
+    /** Names the machines from which roles call each other. It is called at intervals, and completes when they are resolved. */
+    public CompletionStage<?> setNodeHosts(Set<String> hosts) {
+        return shared.nodeAddresses.refresh(hosts, shared.clock.nanos());
+    }
+
     /** Without a majority nobody can start an instance, so no request is held for one that has yet to be started. */
     public void setMajority(boolean exists) {
         shared.majority = exists;

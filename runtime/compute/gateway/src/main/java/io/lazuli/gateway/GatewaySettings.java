@@ -45,7 +45,7 @@ public record GatewaySettings(
     public record Times(
             long instanceWaitNanos, long headNanos, long clientIdleNanos, long connectNanos, long silenceNanos,
             long streamSilenceNanos, long streamGraceNanos, long upstreamIdleNanos, long continueNanos,
-            long handlerContinueNanos) {}
+            long handlerContinueNanos, long maxSilenceNanos, long maxStreamSilenceNanos) {}
 
     /**
      * How instances are reached where nodes speak TLS.
@@ -85,7 +85,9 @@ public record GatewaySettings(
                         nanos(keys, "stream-grace"),
                         nanos(keys, "upstream-idle-timeout"),
                         TimeUnit.MILLISECONDS.toNanos(keys.millisIn("continue-timeout", 0, MAX_CONTINUE_MILLIS)),
-                        TimeUnit.MILLISECONDS.toNanos(keys.millisIn("handler-continue-timeout", 0, MAX_CONTINUE_MILLIS))),
+                        TimeUnit.MILLISECONDS.toNanos(keys.millisIn("handler-continue-timeout", 0, MAX_CONTINUE_MILLIS)),
+                        nanos(keys, "max-silence-timeout"),
+                        nanos(keys, "max-stream-silence-timeout")),
                 security, relays, roleHost(config),
                 new Hold(
                         TimeUnit.MILLISECONDS.toNanos(keys.millisIn("hold.timeout", 0, TimeUnit.MINUTES.toMillis(10))),

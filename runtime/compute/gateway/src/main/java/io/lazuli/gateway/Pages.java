@@ -30,6 +30,10 @@ final class Pages {
     static final Page STOPPED = Page.error(HttpResponseStatus.SERVICE_UNAVAILABLE, "This gateway has stopped.");
     static final Page NO_SIGN_IN = Page.error(HttpResponseStatus.SERVICE_UNAVAILABLE, "The sign-in cannot be checked now.");
     static final Page WRONG_NETWORK = Page.error(HttpResponseStatus.FORBIDDEN, "This role takes no requests from your network.");
+    static final Page TOO_MANY_REQUESTS =
+            Page.error(HttpResponseStatus.TOO_MANY_REQUESTS, "Your address has sent too many requests. Try again later.");
+    static final Page MAINTENANCE =
+            Page.error(HttpResponseStatus.SERVICE_UNAVAILABLE, "This site is down for maintenance.").with("Retry-After", "60");
     static final Page NO_PRIVATE_ROLE = Page.error(HttpResponseStatus.NOT_FOUND, "No web role has this private name.");
 
     private static final String READY_PATH = "/ready";
@@ -56,9 +60,8 @@ final class Pages {
     Optional<Page> ofPlainRequest(RequestHead request, boolean requiresTls, RouteTable.Match match) {
         RequestTarget target = request.target();
         String path = target.path();
-        String token = path.startsWith(CHALLENGES_PATH) ? path.substring(CHALLENGES_PATH.length()) : "";
-        if (!token.isEmpty() && TOKEN.matcher(token).matches()
-                && (request.method().equals(HttpMethod.GET) || request.isHead()) && !request.webSocket()) {
+        String token = challengeToken(request);
+        if (!token.isEmpty()) {
             return security.certificates().flatMap(certificates -> certificates.answerChallenge(target.host(), token))
                     .map(answer -> new Page(HttpResponseStatus.OK, answer));
         }
@@ -70,6 +73,14 @@ final class Pages {
         // One port speaks both. Only HTTP's own port has a counterpart.
         return Optional.of(Page.redirect(
                 "https://" + target.authority().replaceFirst(":80$", "") + (raw ? target.rawBelow("") : target.below(""))));
+    }
+
+    /** Empty unless the request asks for a challenge of ACME. */
+    static String challengeToken(RequestHead request) {
+        String path = request.target().path();
+        String token = path.startsWith(CHALLENGES_PATH) ? path.substring(CHALLENGES_PATH.length()) : "";
+        return !token.isEmpty() && TOKEN.matcher(token).matches()
+                && (request.method().equals(HttpMethod.GET) || request.isHead()) && !request.webSocket() ? token : "";
     }
 
     /** For a request that no role takes. */

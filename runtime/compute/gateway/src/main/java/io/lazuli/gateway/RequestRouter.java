@@ -6,6 +6,7 @@ import io.lazuli.gateway.http.RequestHead;
 import io.lazuli.gateway.routing.Access;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.host.RoleNetwork;
+import io.lazuli.host.WebRoleInfo;
 import io.lazuli.net.listen.TlsChannels;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
@@ -57,6 +58,17 @@ final class RequestRouter {
             return null;
         }
         forwarded.addTo(request, secure, match.strippedPrefix(), requestId);
-        return new Exchange(loop, client, request, requestId, match, https, access, forwarded.isLocal());
+        return new Exchange(loop, client,
+                new RoutedRequest(request, requestId, match, access, https, forwarded.isLocal(), isInternal(match, access)));
+    }
+
+    /** Anybody can use a role's path below {@code /.lazuli/roles}, so the sender's network decides. */
+    private boolean isInternal(RouteTable.Match match, Access access) {
+        if (access.byPrivateName() || match.strippedPrefix().isEmpty()) {
+            return access.byPrivateName();
+        }
+        WebRoleInfo role = match.role().info();
+        return privateClient == null ? access.client().get().filter(loop.shared.nodeAddresses::contains).isPresent()
+                : privateClient.caller().imageOnly() || role.exposure().project().equals(access.project());
     }
 }

@@ -1,5 +1,8 @@
 package io.lazuli.gateway;
 
+import io.lazuli.gateway.policy.GzipEncoder;
+import io.lazuli.gateway.policy.NodeAddresses;
+import io.lazuli.gateway.policy.RateLimiter;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.gateway.signin.Origins;
 import io.lazuli.gateway.signin.SignInCheck;
@@ -30,6 +33,9 @@ final class SharedState {
     /** For connections that were held, found the port nearly full afterwards, and end with their answer. */
     final Semaphore extraConnections;
     final PortLimiter portLimiter;
+    final RateLimiter rateLimiter = new RateLimiter();
+    final NodeAddresses nodeAddresses = new NodeAddresses();
+    final Semaphore gzipEncoders = new Semaphore(GzipEncoder.MAX_OPEN);
     final AtomicLong replayBytes = new AtomicLong();
     volatile RequestObserver observer = RequestObserver.NONE;
     volatile EntityShortcut entities = EntityShortcut.NONE;

@@ -181,6 +181,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
     private void onTick() {
         ticksAsMember += isMember() ? 1 : 0;
         protectCloudNames();
+        gateway.setNodeHosts(computeHosts());
         if (reportsDemand) {
             gateway.setMajority(majority.look(voters.get(), reachableNodes()));
         }
@@ -265,6 +266,13 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
         return StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
                 .filter(member -> member.status() == MemberStatus.up() && member.hasRole(MemberFacts.COMPUTE))
                 .map(member -> MemberFacts.ofClusterRoles(member.getRoles()).node())
+                .collect(Collectors.toSet());
+    }
+
+    private Set<String> computeHosts() {
+        return StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+                .filter(member -> member.hasRole(MemberFacts.COMPUTE))
+                .flatMap(member -> member.address().getHost().stream())
                 .collect(Collectors.toSet());
     }
 

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.IntSupplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Keeps the browser of one request with its instance. The cookie holds a hash of the instance's name, which all gateways compute
@@ -22,8 +21,6 @@ import java.util.stream.Stream;
 public final class Affinity {
 
     private static final String NAME_PREFIX = "lazuli-affinity-";
-    /** Browsers let no plain answer replace a Secure cookie, and one port may speak both. */
-    private static final String SECURE_SUFFIX = "-tls";
     private static final int TAG_CHARS = 12;
     private static final Pattern VALUE = Pattern.compile("[0-9a-f]{" + (TAG_CHARS + 2) + "}");
     private static final Pattern LIFETIME = Pattern.compile("(max-age|s-maxage)=\"?0*[1-9].*");
@@ -31,20 +28,15 @@ public final class Affinity {
     private static final Comparator<Upstream> COPIES =
             Comparator.comparing((Upstream copy) -> copy.id().host()).thenComparingInt(copy -> copy.id().port());
 
-    private final String name;
-    private final boolean secure;
+    private final RoutingCookie cookie;
     /** Empty if the request has no cookie. */
     private final String tag;
     private final String spread;
-    private final boolean presentedUnderName;
 
     /** @param secure whether the browser speaks HTTPS */
     public Affinity(ServedRole role, HttpHeaders request, boolean secure, IntSupplier random) {
-        this.secure = secure;
-        name = role.cookieName() + (secure ? SECURE_SUFFIX : "");
-        String own = value(request, name);
-        String presented = own.isEmpty() && secure ? value(request, role.cookieName()) : own;
-        presentedUnderName = !own.isEmpty();
+        cookie = RoutingCookie.read(request, role.cookieName(), secure, VALUE);
+        String presented = cookie.value();
         tag = presented.isEmpty() ? "" : presented.substring(0, TAG_CHARS);
         spread = presented.isEmpty() ? HexFormat.of().toHexDigits((byte) random.getAsInt()) : presented.substring(TAG_CHARS);
     }
@@ -60,13 +52,6 @@ public final class Affinity {
 
     private static long hash(String text) {
         return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).getLeastSignificantBits();
-    }
-
-    private static String value(HttpHeaders request, String name) {
-        String start = name + "=";
-        return request.getAll(HttpHeaderNames.COOKIE).stream().flatMap(line -> Stream.of(line.split(";", -1))).map(String::strip)
-                .filter(cookie -> cookie.startsWith(start)).map(cookie -> cookie.substring(start.length()))
-                .filter(VALUE.asMatchPredicate()).findFirst().orElse("");
     }
 
     /** The browser's instance or its substitute. Null if the browser has none, or none is left. */
@@ -86,7 +71,7 @@ public final class Affinity {
      * that is made for such caches gets none, unless it begins a session, and an answer with the cookie becomes private.
      */
     public void addTo(HttpHeaders answer, Upstream answering) {
-        if (presentedUnderName && answering.tag().equals(tag)) {
+        if (cookie.stored() && answering.tag().equals(tag)) {
             return;
         }
         List<String> directives = PrivateAnswers.directives(answer);
@@ -97,8 +82,6 @@ public final class Affinity {
             }
             PrivateAnswers.makePrivate(answer, directives);
         }
-        // A sign-in at another site comes back by a POST, which has no cookie with Lax. Browsers take None only with Secure.
-        answer.add("Set-Cookie", name + "=" + answering.tag() + spread + "; Path=/; HttpOnly; "
-                + (secure ? "SameSite=None; Secure" : "SameSite=Lax"));
+        answer.add("Set-Cookie", cookie.setCookieLine(answering.tag() + spread));
     }
 }

@@ -265,6 +265,10 @@ public final class RouteTable {
                 .stream().anyMatch(range -> range.contains(client));
     }
 
+    public boolean hasExactRoute(String host) {
+        return entriesByHost.containsKey(host);
+    }
+
     /** A wildcard is listed as it is written: {@code *.example.org}. */
     public Set<String> hosts() {
         return Set.copyOf(entriesByHost.keySet());

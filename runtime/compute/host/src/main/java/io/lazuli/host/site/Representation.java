@@ -7,7 +7,6 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HexFormat;
-import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -27,32 +26,18 @@ record Representation(ZipIndex.Entry entry, String coding, boolean gzipped) {
     private static final int GZIP_TRAILER_BYTES = 8;
     private static final int MIN_GZIP_BYTES = 256;
     private static final int BUFFER_BYTES = 16 << 10;
-    private static final Pattern REFUSED = Pattern.compile("(?i)\\s*q\\s*=\\s*0(\\.0*)?\\s*");
 
     /** Takes {@code NAME.br} or {@code NAME.gz} if the site has it and the client accepts it. */
     static Representation choose(SiteFiles files, String path, ZipIndex.Entry file, String accepted) throws IOException {
-        if (accepts(accepted, "br") && files.hasFile(path + ".br")) {
+        if (AcceptEncoding.accepts(accepted, "br") && files.hasFile(path + ".br")) {
             return new Representation(files.file(path + ".br").orElseThrow(), "br", false);
         }
-        boolean gzip = accepts(accepted, GZIP);
+        boolean gzip = AcceptEncoding.accepts(accepted, GZIP);
         if (gzip && files.hasFile(path + ".gz")) {
             return new Representation(files.file(path + ".gz").orElseThrow(), GZIP, false);
         }
         boolean compress = gzip && file.bytes() >= MIN_GZIP_BYTES && MediaTypes.isCompressible(MediaTypes.of(path));
         return new Representation(file, compress ? GZIP : "", compress);
-    }
-
-    static boolean accepts(String acceptEncoding, String coding) {
-        boolean byWildcard = false;
-        for (String item : acceptEncoding.split(",", -1)) {
-            String[] parts = item.split(";", 2);
-            boolean wanted = parts.length == 1 || !REFUSED.matcher(parts[1]).matches();
-            if (parts[0].strip().equalsIgnoreCase(coding)) {
-                return wanted;
-            }
-            byWildcard |= wanted && parts[0].strip().equals("*");
-        }
-        return byWildcard;
     }
 
     /** Made of checksum and size, so it is the same on all instances, and after an update that leaves the file alone. */

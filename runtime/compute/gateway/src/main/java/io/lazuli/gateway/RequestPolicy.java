@@ -1,0 +1,91 @@
+package io.lazuli.gateway;
+
+import io.lazuli.gateway.http.Page;
+import io.lazuli.gateway.policy.CanonicalHost;
+import io.lazuli.gateway.routing.RouteTable;
+import io.lazuli.gateway.routing.ServedRole;
+import io.lazuli.gateway.routing.TrafficSplit;
+import io.lazuli.host.WebRoleInfo;
+import io.lazuli.net.listen.AddressShares;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/** Applies a role's gateway policy and traffic state to one request. Those of the live role hold on both sides. */
+final class RequestPolicy {
+
+    /** They describe the role's content, and would break a page of the gateway or have it cached. */
+    private static final Pattern NOT_FOR_PAGES = Pattern.compile("(?i)content-.*|.*cache-control|surrogate-control|expires");
+
+    private final SharedState shared;
+    private final RoutedRequest request;
+    private final WebRoleInfo role;
+    /** Null unless the staged version has a share of such requests. */
+    private final TrafficSplit split;
+
+    RequestPolicy(SharedState shared, RoutedRequest request) {
+        this.shared = shared;
+        this.request = request;
+        role = request.match().role().info();
+        split = role.traffic().stagedPercent() == 0 || role.entities() || !isVisit() ? null
+                : new TrafficSplit(role.deployment(), request.head().headers(), request.https(), ThreadLocalRandom.current());
+    }
+
+    private boolean isVisit() {
+        return !request.internal() && Pages.challengeToken(request.head()).isEmpty();
+    }
+
+    /** Counts the request against the rate limit, so it is called once. Returns the refusal if it is one too many. */
+    Optional<Page> throttle(long nowNanos) {
+        if (role.policy().limits().rateRequests() == 0 || request.internal()) {
+            return Optional.empty();
+        }
+        String client = request.access().client().get().map(AddressShares::clientOf).orElse("");
+        long waitNanos = shared.rateLimiter.tryAcquire(role, client, nowNanos);
+        return waitNanos == 0 ? Optional.empty() : Optional.of(Pages.TOO_MANY_REQUESTS
+                .with("Retry-After", Long.toString(Math.ceilDiv(waitNanos, TimeUnit.SECONDS.toNanos(1)))));
+    }
+
+    Optional<Page> redirect() {
+        return CanonicalHost.redirect(request.head(), request.match(), shared.table, request.https()).filter(page -> isVisit());
+    }
+
+    boolean isInMaintenance(ServedRole current) {
+        return current.info().traffic().maintenance() && isVisit();
+    }
+
+    /** Returns the role whose instances are tried before those of the live one. */
+    Optional<ServedRole> stagedRole(ServedRole live) {
+        RouteTable table = shared.table;
+        return split == null ? Optional.empty()
+                : split.stagedRole(live.info(), table).map(staged -> request.access().narrow(staged, table));
+    }
+
+    /** Must come before whatever keeps the answer out of shared caches. */
+    void amend(HttpHeaders answer, boolean staged) {
+        role.policy().responseHeaders().forEach((name, value) -> {
+            answer.remove(name);
+            if (!value.isEmpty()) {
+                answer.add(name, value);
+            }
+        });
+        if (split != null) {
+            split.addTo(answer, staged);
+        }
+    }
+
+    /** A page keeps the headers that it has. */
+    Page amend(Page page) {
+        Page amended = page;
+        for (Map.Entry<String, String> header : role.policy().responseHeaders().entrySet()) {
+            if (!header.getValue().isEmpty() && !NOT_FOR_PAGES.matcher(header.getKey()).matches()
+                    && page.headers().keySet().stream().noneMatch(header.getKey()::equalsIgnoreCase)) {
+                amended = amended.with(header.getKey(), header.getValue());
+            }
+        }
+        return amended;
+    }
+}
