@@ -1,6 +1,6 @@
 package io.lazuli.gateway;
 
-/** A connection of a client that its event loop may cut to free memory. */
+/** A connection or stream of a client that its event loop may cut to free memory. */
 interface BufferedConnection {
 
     long bufferedBytes();

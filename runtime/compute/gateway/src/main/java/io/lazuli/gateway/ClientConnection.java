@@ -5,6 +5,8 @@ import io.lazuli.gateway.http.Page;
 import io.lazuli.gateway.http.Refusal;
 import io.lazuli.gateway.http.RequestDecoder;
 import io.lazuli.gateway.http.RequestHead;
+import io.lazuli.gateway.http.RequestTrailers;
+import io.lazuli.gateway.http2.PrefaceDetector;
 import io.lazuli.net.listen.ClientAcceptor;
 import io.lazuli.net.listen.TlsChannels;
 import io.netty.buffer.ByteBuf;
@@ -18,13 +20,11 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.LastHttpContent;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
-/** The connection of one client. It takes one request at a time, and the next when the answer has left. */
-final class ClientConnection extends Connection implements BufferedConnection, Downstream {
+/** The HTTP/1 connection of one client. It takes one request at a time, and the next when the answer has left. */
+final class ClientConnection extends Connection implements HttpConnection, BufferedConnection, Downstream {
 
-    /** Closing with unread bytes resets a connection, and the client could lose its answer. So they are read for so long. */
-    private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int RESET_ON_CLOSE = 0;
     private static final int CLOSE_NORMALLY = -1;
 
@@ -42,6 +42,9 @@ final class ClientConnection extends Connection implements BufferedConnection, D
     private long reviewedBacklogBytes;
     private RequestHead request;
     private String requestId;
+    private HttpHeaders trailers = EmptyHttpHeaders.INSTANCE;
+    /** Null if the connection cannot turn to HTTP/2. */
+    private PrefaceDetector preface;
     private boolean requestComplete;
     private boolean keepAlive;
     private boolean answerEndsByClose;
@@ -62,8 +65,23 @@ final class ClientConnection extends Connection implements BufferedConnection, D
         ClientAcceptor.watchRequests(channel.pipeline().lastContext());
     }
 
+    /** A {@link ClientSession} takes over if the client begins with the preface of HTTP/2. */
+    void offerHttp2(StreamSlots slots) {
+        if (!loop.shared.settings.http2()) {
+            return;
+        }
+        ChannelHandlerContext position = channel.pipeline().context(decoder);
+        preface = new PrefaceDetector(() -> {
+            if (channel.isActive() && (state == State.IDLE || state == State.READING_HEAD)) {
+                channel.pipeline().remove(this);
+                loop.replace(this, new ClientSession(loop, position, router, slots));
+            }
+        });
+        channel.pipeline().addBefore(position.name(), null, preface);
+    }
+
     @Override
-    Channel channel() {
+    public Channel channel() {
         return channel;
     }
 
@@ -96,6 +114,9 @@ final class ClientConnection extends Connection implements BufferedConnection, D
 
     private void contentReceived(HttpContent content) {
         requestComplete = content instanceof LastHttpContent && content.decoderResult().isSuccess();
+        if (requestComplete) {
+            trailers = RequestTrailers.filtered(((LastHttpContent) content).trailingHeaders());
+        }
         if (request.bodyBytes() == 0) {
             route();
         } else if (content.decoderResult().isFailure()) {
@@ -117,7 +138,7 @@ final class ClientConnection extends Connection implements BufferedConnection, D
         if (exchange != null) {
             progressed();
             exchange.flushRequest();
-        } else if (state == State.IDLE && decoder.inRequest()) {
+        } else if (state == State.IDLE && (decoder.inRequest() || (preface != null && preface.inPreface()))) {
             enter(State.READING_HEAD);
         }
     }
@@ -173,7 +194,7 @@ final class ClientConnection extends Connection implements BufferedConnection, D
 
     @Override
     public HttpHeaders requestTrailers() {
-        return EmptyHttpHeaders.INSTANCE;
+        return trailers;
     }
 
     @Override
@@ -298,6 +319,7 @@ final class ClientConnection extends Connection implements BufferedConnection, D
     private void awaitRequest() {
         enter(State.IDLE);
         request = null;
+        trailers = EmptyHttpHeaders.INSTANCE;
         requestComplete = false;
         decoder.expectRequest();
         readOn();
@@ -329,8 +351,8 @@ final class ClientConnection extends Connection implements BufferedConnection, D
         }
     }
 
-    /** Acts on the time that has passed, and on changes of instances. */
-    void review(long nowNanos) {
+    @Override
+    public void review(long nowNanos) {
         long backlogBytes = backlogBytes();
         if (backlogBytes < reviewedBacklogBytes) {
             progressed();
@@ -350,16 +372,21 @@ final class ClientConnection extends Connection implements BufferedConnection, D
         }
     }
 
-    /** Ends what would not end by itself; with {@code force} everything. */
-    void stop(boolean force) {
+    @Override
+    public void stop(boolean force) {
         if (exchange != null) {
             exchange.stop(force);
         }
         closeIf(force || state == State.IDLE);
     }
 
-    /** Whether the client has been sent all that it will get. */
-    boolean lingers() {
+    @Override
+    public void forEachBuffered(Consumer<BufferedConnection> action) {
+        action.accept(this);
+    }
+
+    @Override
+    public boolean lingers() {
         return state == State.LINGERING;
     }
 

@@ -69,9 +69,13 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
 
     /** About what waits for the receiver; 0 while that is little. */
     public final long backlogBytes() {
-        long aboveLowWaterMark = channel().bytesBeforeWritable();
+        return backlogBytes(channel());
+    }
+
+    static long backlogBytes(Channel channel) {
+        long aboveLowWaterMark = channel.bytesBeforeWritable();
         boolean closedForWriting = aboveLowWaterMark == Long.MAX_VALUE;
         return aboveLowWaterMark == 0 || closedForWriting ? 0
-                : aboveLowWaterMark + channel().config().getWriteBufferLowWaterMark();
+                : aboveLowWaterMark + channel.config().getWriteBufferLowWaterMark();
     }
 }

@@ -17,6 +17,7 @@ import io.lazuli.net.tls.ServerCertificates;
 import io.lazuli.service.Samples;
 import io.lazuli.service.network.PortTunnels;
 import io.netty.channel.EventLoop;
+import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.util.concurrent.EventExecutor;
 import io.vertx.core.internal.VertxInternal;
 import java.security.SecureRandom;
@@ -76,6 +77,9 @@ public final class Gateway implements AutoCloseable {
 
     private ChannelListener listener(String host, int port, boolean sharedWithOthers, ClientAcceptor acceptor) {
         acceptor.withUse(DescriptorBudget.Use.PROXIED);
+        if (shared.settings.http2()) {
+            acceptor.withProtocols(List.of(ApplicationProtocolNames.HTTP_2, ApplicationProtocolNames.HTTP_1_1));
+        }
         return new ChannelListener(vertx, "the gateway", host, port, sharedWithOthers,
                 channel -> loops.get(channel.eventLoop()).accept(channel, acceptor));
     }

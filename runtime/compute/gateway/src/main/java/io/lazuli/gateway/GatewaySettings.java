@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * @param roleHost of {@code lazuli.node.role-gateway-endpoint}. No route may get the calls that roles send to it
  */
 public record GatewaySettings(
-        int eventLoops, List<AddressRange> trustedProxies, Limits limits, Times times, PortSecurity security,
+        int eventLoops, boolean http2, List<AddressRange> trustedProxies, Limits limits, Times times, PortSecurity security,
         Optional<Relays> relays, Optional<String> roleHost, Hold hold, List<Integer> publicPorts, PortLimits ports) {
 
     private static final String ROLE_ENDPOINT = "lazuli.node.role-gateway-endpoint";
@@ -64,6 +64,7 @@ public record GatewaySettings(
         int loops = keys.intIn("event-loops", 0, 256);
         return new GatewaySettings(
                 loops > 0 ? loops : Math.min(Runtime.getRuntime().availableProcessors(), MAX_DEFAULT_EVENT_LOOPS),
+                keys.bool("http2"),
                 AddressRange.listOf(keys, "trusted-proxies"),
                 new Limits(
                         keys.intIn("max-connections", 1, MAX_COUNT),

@@ -128,7 +128,8 @@ public final class PrivatePorts {
         return admit(channel, caller, key, release -> {
             channel.closeFuture().addListener(closed -> release.run());
             ProxyLoop loop = loops.get(channel.eventLoop());
-            loop.add(new ClientConnection(loop, channel, false, client));
+            loop.add(new ClientConnection(loop, channel, false, client)).offerHttp2(StreamSlots.ofPrivateConnection(
+                    () -> shared.portLimiter.tryAcquire(key, caller.project(), caller.address(), false)));
             channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
             channel.config().setAutoRead(true).setOption(ChannelOption.TCP_NODELAY, true);
             return CompletableFuture.completedStage(null);

@@ -25,7 +25,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 
 /**
  * The connections of one event loop. A request and its connections stay on one loop, so they need no locks. No request
@@ -40,10 +39,13 @@ final class ProxyLoop {
     private static final long REVIEW_INTERVAL_MILLIS = 100;
     /** Connections above the limit that stay open until their client has read the 503. More are just closed. */
     private static final int MAX_REFUSED_CONNECTIONS = 256;
+    /** The large windows of uploads over HTTP/2 may fill a quarter of the loop's buffer memory. */
+    private static final int UPLOAD_WINDOWS_PART = 4;
 
     final SharedState shared;
     final GatewaySettings.Limits limits;
     final GatewaySettings.Times times;
+    final Semaphore uploadWindows;
     final InstanceDialer dialer;
     final DialQueue<Upstream> portDials = new DialQueue<>();
     final ConnectionPool pool = new ConnectionPool();
@@ -53,7 +55,7 @@ final class ProxyLoop {
 
     private final EventLoop eventLoop;
     private final SplittableRandom random;
-    private final Set<ClientConnection> clients = new LinkedHashSet<>();
+    private final Set<HttpConnection> clients = new LinkedHashSet<>();
     private final Set<PortConnection> portConnections = new LinkedHashSet<>();
     private final Map<RoleDemand, HeldRequestQueue> queues = new HashMap<>();
     private final Semaphore refusedConnections = new Semaphore(MAX_REFUSED_CONNECTIONS);
@@ -70,6 +72,7 @@ final class ProxyLoop {
         this.random = random;
         limits = shared.settings.limits();
         times = shared.settings.times();
+        uploadWindows = new Semaphore((int) (bufferMemoryBytes() / UPLOAD_WINDOWS_PART / ClientStream.UPLOAD_WINDOW_BYTES));
         dialer = new InstanceDialer(vertx, eventLoop, shared);
         eventLoop.terminationFuture().addListener(ended -> stopped.complete(null));
     }
@@ -92,7 +95,7 @@ final class ProxyLoop {
 
     void accept(Channel channel, ClientAcceptor acceptor) {
         if (acceptor.admit(channel)) {
-            open(channel, acceptor);
+            open(channel, acceptor).offerHttp2(StreamSlots.ofPort(ClientAcceptor.placeOf(channel)));
         } else if (channel.remoteAddress() != null && !acceptor.security().descriptors().isNearlySpent()
                 && refusedConnections.tryAcquire()) {
             channel.closeFuture().addListener(closed -> refusedConnections.release());
@@ -115,7 +118,12 @@ final class ProxyLoop {
         portConnections.remove(connection);
     }
 
-    ClientConnection add(ClientConnection client) {
+    void replace(ClientConnection opened, ClientSession session) {
+        clients.remove(opened);
+        add(session);
+    }
+
+    <C extends HttpConnection> C add(C client) {
         clients.add(client);
         client.channel().closeFuture().addListener(closed -> clients.remove(client));
         setTimer();
@@ -169,31 +177,31 @@ final class ProxyLoop {
     private void review() {
         long nowNanos = nowNanos();
         pool.closeExpired(nowNanos);
-        long bufferedBytes = 0;
-        for (ClientConnection client : new ArrayList<>(clients)) {
+        List<BufferedConnection> buffered = new ArrayList<>();
+        for (HttpConnection client : new ArrayList<>(clients)) {
             review(client, nowNanos);
-            bufferedBytes += client.bufferedBytes();
+            client.forEachBuffered(buffered::add);
         }
         for (PortConnection connection : List.copyOf(portConnections)) {
             connection.review(nowNanos);
             if (stopping && (stoppingQuickly || nowNanos - stoppingSinceNanos >= STOP_TIMEOUT_NANOS)) {
                 connection.cut();
             }
-            bufferedBytes += connection.bufferedBytes();
+            buffered.add(connection);
         }
         queues.values().removeIf(HeldRequestQueue::isEmpty);
         List.copyOf(queues.values()).forEach(line -> line.release(nowNanos));
-        long excessBytes = bufferedBytes - limits.bufferMemoryBytes() / shared.settings.eventLoops();
+        long excessBytes = buffered.stream().mapToLong(BufferedConnection::bufferedBytes).sum() - bufferMemoryBytes();
         if (excessBytes > 0) {
-            shed(excessBytes, nowNanos);
+            shed(buffered, excessBytes, nowNanos);
         }
-        if (stopping && portConnections.isEmpty() && clients.stream().allMatch(ClientConnection::lingers)) {
+        if (stopping && portConnections.isEmpty() && clients.stream().allMatch(HttpConnection::lingers)) {
             stopped.complete(null);
         }
     }
 
     /** A failure closes this connection, and does not keep the others from their review. */
-    private void review(ClientConnection client, long nowNanos) {
+    private void review(HttpConnection client, long nowNanos) {
         try {
             client.review(nowNanos);
             if (stopping && (stoppingQuickly || nowNanos - stoppingSinceNanos >= STOP_GRACE_NANOS)) {
@@ -204,9 +212,12 @@ final class ProxyLoop {
         }
     }
 
-    private void shed(long excessBytes, long nowNanos) {
-        Iterator<BufferedConnection> slowest = Stream.<BufferedConnection>concat(clients.stream(), portConnections.stream())
-                .filter(client -> client.bufferedBytes() > 0)
+    private long bufferMemoryBytes() {
+        return limits.bufferMemoryBytes() / shared.settings.eventLoops();
+    }
+
+    private static void shed(List<BufferedConnection> buffered, long excessBytes, long nowNanos) {
+        Iterator<BufferedConnection> slowest = buffered.stream().filter(client -> client.bufferedBytes() > 0)
                 .sorted(Comparator.comparingLong(client -> -client.silentNanos(nowNanos))).toList().iterator();
         for (long left = excessBytes; left > 0 && slowest.hasNext(); ) {
             BufferedConnection client = slowest.next();

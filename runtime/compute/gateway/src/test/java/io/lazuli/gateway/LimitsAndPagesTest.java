@@ -34,7 +34,7 @@ class LimitsAndPagesTest extends GatewayFixture {
         assertRefused(431, client().request("GET /", "Cookie: " + "a".repeat(1024)));
         assertRefused(431, client().request("GET /", "a:\n".repeat(RequestDecoder.MAX_HEADERS) + "b:"));
         assertRefused(501, client().request("CONNECT shop.localhost:" + port));
-        assertRefused(505, client().send("PRI * HTTP/2.0\n\nSM\n\n"));
+        assertRefused(505, client().send("GET / HTTP/2.0\n\n"));
     }
 
     @Test

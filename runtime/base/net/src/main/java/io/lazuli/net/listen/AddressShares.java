@@ -21,7 +21,7 @@ public final class AddressShares {
     private static final int NETWORK_BYTES = 8;
 
     private final List<AddressRange> proxies;
-    private final Map<String, Integer> takenByClient = new HashMap<>();
+    private final Map<Object, Integer> takenByClient = new HashMap<>();
     private int maxPlaces;
     private int taken;
 
@@ -37,6 +37,11 @@ public final class AddressShares {
                 ? HexFormat.of().formatHex(address.getAddress(), 0, NETWORK_BYTES) : address.getHostAddress();
     }
 
+    /** The same without formatting an IPv4 address, because each stream of HTTP/2 takes a place. */
+    private static Object keyOf(InetAddress address) {
+        return address instanceof Inet6Address ? clientOf(address) : address;
+    }
+
     /** Places that are taken stay so. */
     synchronized void resize(int places) {
         maxPlaces = places;
@@ -47,7 +52,7 @@ public final class AddressShares {
     }
 
     synchronized boolean tryAcquire(InetAddress address, int places, Predicate<InetAddress> isProxy) {
-        String client = clientOf(address);
+        Object client = keyOf(address);
         boolean hasShare = takenByClient.getOrDefault(client, 0) >= Math.max(1, maxPlaces / SHARE_PART);
         if (taken > maxPlaces - places || (isNearlyFull() && hasShare && !isProxy.test(address))) {
             return false;
@@ -63,7 +68,7 @@ public final class AddressShares {
 
     synchronized void release(InetAddress address, int places) {
         taken -= places;
-        takenByClient.compute(clientOf(address), (client, count) -> count == places ? null : count - places);
+        takenByClient.compute(keyOf(address), (client, count) -> count == places ? null : count - places);
     }
 
     public synchronized boolean isNearlyFull() {

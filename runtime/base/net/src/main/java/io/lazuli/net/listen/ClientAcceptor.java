@@ -2,6 +2,7 @@ package io.lazuli.net.listen;
 
 import io.lazuli.kernel.AddressRange;
 import io.lazuli.kernel.config.FileDescriptors;
+import io.lazuli.net.tls.NetLimits;
 import io.lazuli.net.tls.ServerCertificates;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -33,14 +34,12 @@ public final class ClientAcceptor implements Acceptor {
     private static final AttributeKey<Place> PLACE = AttributeKey.valueOf(Place.class, "place");
 
     /** The place of one connection among those of its port. For the connection's event loop only. */
-    public static final class Place {
+    public final class Place {
 
-        private final AddressShares connections;
         private final InetAddress client;
         private boolean taken = true;
 
-        private Place(AddressShares connections, InetAddress client) {
-            this.connections = connections;
+        private Place(InetAddress client) {
             this.client = client;
         }
 
@@ -57,6 +56,33 @@ public final class ClientAcceptor implements Acceptor {
             taken = taken || (!connections.isNearlyFull() && connections.tryAcquire(client));
             return taken;
         }
+
+        /** For a further stream of the connection. Returns what frees its place, or nothing if it is refused. */
+        public Optional<Runnable> tryTakeAnother() {
+            if (connections.tryAcquire(client)) {
+                if (security.descriptors().tryAcquireOne(client, connections::isProxy)) {
+                    return Optional.of(() -> {
+                        connections.release(client);
+                        security.descriptors().releaseOne(client);
+                    });
+                }
+                connections.release(client);
+            }
+            log.refused(new InetSocketAddress(client, 0), "no connection or file descriptor is left for a further stream");
+            return Optional.empty();
+        }
+
+        public boolean isPortNearlyFull() {
+            return connections.isNearlyFull();
+        }
+
+        /** Whether a request that has sent so little within one interval must make way for others. */
+        public boolean isTooSlow(long receivedBytes) {
+            NetLimits limits = security.limits();
+            return receivedBytes < limits.minBodyBytesPerSecond() * limits.bodyRateIntervalMillis() / 1_000
+                    && (connections.isNearlyFull() || security.descriptors().isNearlySpent() || busy.getAsBoolean())
+                    && !connections.isProxy(client);
+        }
     }
 
     private final PortSecurity security;
@@ -64,7 +90,7 @@ public final class ClientAcceptor implements Acceptor {
     private final HandshakeSlots handshakes;
     private final BooleanSupplier busy;
     private final RefusalLog log;
-    private volatile String protocol = "";
+    private volatile List<String> protocols = List.of();
     private volatile DescriptorBudget.Use use = DescriptorBudget.Use.DIRECT;
 
     /**
@@ -94,7 +120,12 @@ public final class ClientAcceptor implements Acceptor {
 
     /** Its handshakes agree on this name of ALPN from now on. */
     public ClientAcceptor withProtocol(String name) {
-        protocol = name;
+        return withProtocols(List.of(name));
+    }
+
+    /** The same for the first of these names that a client offers. */
+    public ClientAcceptor withProtocols(List<String> names) {
+        protocols = List.copyOf(names);
         return this;
     }
 
@@ -129,15 +160,13 @@ public final class ClientAcceptor implements Acceptor {
             log.refused(remote, "the node has " + FileDescriptors.SHORTAGE + " for more clients");
             return false;
         }
-        Place place = new Place(connections, client);
+        Place place = new Place(client);
         channel.attr(PLACE).set(place);
         channel.closeFuture().addListener(closed -> {
             place.leave();
             release.get().run();
         });
-        RequestPace pace = new RequestPace(security.limits(),
-                () -> (connections.isNearlyFull() || security.descriptors().isNearlySpent() || busy.getAsBoolean())
-                        && !connections.isProxy(client),
+        RequestPace pace = new RequestPace(security.limits(), place::isTooSlow,
                 () -> log.refused(remote, "its request is too slow while the port is nearly full"));
         channel.attr(PACE).set(pace);
         channel.pipeline().addLast(new FirstByte(pace));
@@ -158,6 +187,13 @@ public final class ClientAcceptor implements Acceptor {
         RequestPace pace = consumer.channel().attr(PACE).getAndSet(null);
         if (pace != null) {
             consumer.pipeline().addBefore(consumer.name(), null, pace);
+        }
+    }
+
+    /** For a connection whose owner measures each of its streams from now on. */
+    public static void unwatchRequests(Channel channel) {
+        if (channel.pipeline().get(RequestPace.class) != null) {
+            channel.pipeline().remove(RequestPace.class);
         }
     }
 
@@ -205,7 +241,7 @@ public final class ClientAcceptor implements Acceptor {
         }
 
         List<ChannelHandler> handlers() {
-            return List.of(new NamedTls(channel, security.certificates().orElseThrow(), protocol),
+            return List.of(new NamedTls(channel, security.certificates().orElseThrow(), protocols),
                     new HandshakeGuard(security.limits().handshakeTimeoutMillis(), this));
         }
 
@@ -229,14 +265,14 @@ public final class ClientAcceptor implements Acceptor {
 
         private final Executor threads;
 
-        NamedTls(Channel channel, ServerCertificates certificates, String protocol) {
+        NamedTls(Channel channel, ServerCertificates certificates, List<String> protocols) {
             super((String name, Promise<SslContext> chosen) -> {
                 String host = name != null ? name : ((InetSocketAddress) channel.localAddress()).getAddress().getHostAddress();
                 // Meanwhile nothing is read, so nothing piles up.
                 channel.config().setAutoRead(false);
                 certificates.handshakeThreads().execute(() -> {
                     try {
-                        chosen.setSuccess(certificates.contextFor(host, protocol));
+                        chosen.setSuccess(certificates.contextFor(host, protocols));
                     } catch (SSLException | RuntimeException e) {
                         // The handler looks again when the channel closes, and would then fail where nobody listens.
                         if (channel.isActive()) {

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 
 /**
  * The file descriptors that the clients of all ports of a node may take together. They get the limit, less what the node itself
- * uses, less a reserve for the store and the ports between nodes. It is asked once for each connection. Any thread.
+ * uses, less a reserve for the store and the ports between nodes. It is asked for each connection and stream. Any thread.
  */
 public final class DescriptorBudget {
 
@@ -47,6 +47,19 @@ public final class DescriptorBudget {
 
     public boolean isNearlySpent() {
         return shared.isNearlyFull();
+    }
+
+    /** For the connection to a server that a further stream of an admitted connection may need. */
+    boolean tryAcquireOne(InetAddress client, Predicate<InetAddress> isProxy) {
+        boolean acquired = shared.tryAcquire(client, 1, isProxy);
+        if (!acquired) {
+            refusals.incrementAndGet();
+        }
+        return acquired;
+    }
+
+    void releaseOne(InetAddress client) {
+        shared.release(client);
     }
 
     /** Returns what gives the descriptors back, or nothing if the connection is refused. */

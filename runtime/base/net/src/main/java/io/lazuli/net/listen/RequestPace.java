@@ -9,7 +9,7 @@ import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 
 /**
  * Closes a connection that holds a place of a nearly full port and sends too little: no first request, or a body below the least
@@ -18,16 +18,16 @@ import java.util.function.BooleanSupplier;
 final class RequestPace extends ChannelInboundHandlerAdapter {
 
     private final NetLimits limits;
-    private final BooleanSupplier crowded;
+    private final LongPredicate tooSlow;
     private final Runnable onClose;
     private Channel channel;
     private boolean owesBytes = true;
     private long receivedBytes;
     private ScheduledFuture<?> review;
 
-    RequestPace(NetLimits limits, BooleanSupplier crowded, Runnable onClose) {
+    RequestPace(NetLimits limits, LongPredicate tooSlow, Runnable onClose) {
         this.limits = limits;
-        this.crowded = crowded;
+        this.tooSlow = tooSlow;
         this.onClose = onClose;
     }
 
@@ -59,6 +59,11 @@ final class RequestPace extends ChannelInboundHandlerAdapter {
         context.fireChannelReadComplete();
     }
 
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        rest();
+    }
+
     private void rest() {
         owesBytes = false;
         if (review != null) {
@@ -73,9 +78,8 @@ final class RequestPace extends ChannelInboundHandlerAdapter {
     }
 
     private void review() {
-        boolean slow = receivedBytes < limits.minBodyBytesPerSecond() * limits.bodyRateIntervalMillis() / 1_000;
         // While the server does not read, the client cannot send.
-        if (slow && channel.config().isAutoRead() && crowded.getAsBoolean()) {
+        if (channel.config().isAutoRead() && tooSlow.test(receivedBytes)) {
             onClose.run();
             TlsChannels.abort(channel);
         } else if (channel.isOpen()) {

@@ -48,7 +48,7 @@ public final class ServerCertificates {
     private static final int MAX_SESSIONS = 4_096;
     private static final Pattern ACME_TOKEN = Pattern.compile("[A-Za-z0-9_-]{16,256}");
 
-    private record ContextKey(List<X509Certificate> chain, String protocol, boolean nativeEngine) {}
+    private record ContextKey(List<X509Certificate> chain, List<String> protocols, boolean nativeEngine) {}
 
     private final boolean nativeEngine;
     private final Clock clock;
@@ -127,16 +127,16 @@ public final class ServerCertificates {
      * For one handshake. It may sign a certificate or load libraries, so it is not for event loops.
      *
      * @param asked the name that the client has asked for, or else the address that it has reached
-     * @param protocol that ALPN agrees on; empty for none
+     * @param protocols that ALPN may agree on, the preferred one first; empty for none
      */
-    public SslContext contextFor(String asked, String protocol) throws SSLException {
+    public SslContext contextFor(String asked, List<String> protocols) throws SSLException {
         String host;
         try {
             host = Certificates.normalized(asked);
         } catch (IllegalArgumentException malformed) {
             host = "";
         }
-        return contextOf(choose(host).orElseThrow(() -> new SSLException("this node has no certificate")), protocol,
+        return contextOf(choose(host).orElseThrow(() -> new SSLException("this node has no certificate")), protocols,
                 nativeEngine);
     }
 
@@ -153,7 +153,7 @@ public final class ServerCertificates {
                 && reservedHosts.stream().noneMatch(reserved -> Certificates.covers(identity.certificate(), reserved));
         Optional<Identity> chosen = Certificates.isWildcard(host) ? Optional.empty()
                 : known.givenOnlyFor(host, now, usable).or(() -> issue(host, now).filter(usable));
-        return chosen.isEmpty() ? Optional.empty() : Optional.of(contextOf(chosen.get(), "", false));
+        return chosen.isEmpty() ? Optional.empty() : Optional.of(contextOf(chosen.get(), List.of(), false));
     }
 
     Optional<Identity> choose(String host) {
@@ -176,8 +176,8 @@ public final class ServerCertificates {
         });
     }
 
-    private synchronized SslContext contextOf(Identity identity, String protocol, boolean natively) throws SSLException {
-        ContextKey key = new ContextKey(identity.chain(), protocol, natively);
+    private synchronized SslContext contextOf(Identity identity, List<String> protocols, boolean natively) throws SSLException {
+        ContextKey key = new ContextKey(identity.chain(), protocols, natively);
         SslContext context = contexts.get(key);
         if (context == null) {
             if (contexts.isEmpty() && natively && !OpenSsl.isAvailable()) {
@@ -188,10 +188,10 @@ public final class ServerCertificates {
             context = SslContextBuilder.forServer(identity.key(), identity.chainArray())
                     .sslProvider(natively && OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
                     .trustManager(Trust.PUBLIC_ROOTS).sessionCacheSize(MAX_SESSIONS)
-                    .applicationProtocolConfig(protocol.isEmpty() ? null : new ApplicationProtocolConfig(
+                    .applicationProtocolConfig(protocols.isEmpty() ? null : new ApplicationProtocolConfig(
                             ApplicationProtocolConfig.Protocol.ALPN,
                             ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
-                            ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT, protocol))
+                            ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT, protocols))
                     .protocols(PROTOCOLS).ciphers(CIPHERS, SupportedCipherSuiteFilter.INSTANCE).build();
         }
         return keep(contexts, key, context);

@@ -109,7 +109,7 @@ public final class ForwardedHeaders {
         HttpHeaders headers = request.headers();
         RequestTarget target = request.target();
         String scheme = secure ? "https" : "http";
-        removeClaims(headers);
+        removeClaims(headers, trusted);
         boolean described = headers.contains(PROTO) || headers.contains(HOST) || headers.contains(FORWARDED);
         if (!headers.contains(FORWARDED) && (described || headers.contains(FOR))) {
             headers.add(FORWARDED, elementOfProxy(headers, target, scheme));
@@ -169,7 +169,7 @@ public final class ForwardedHeaders {
         headers.set(name, headers.contains(name) ? String.join(", ", headers.getAll(name)) + ", " + value : value);
     }
 
-    private void removeClaims(HttpHeaders headers) {
+    static void removeClaims(HttpHeaders headers, boolean trusted) {
         List<CharSequence> claims = new ArrayList<>();
         for (Iterator<Map.Entry<CharSequence, CharSequence>> all = headers.iteratorCharSequence(); all.hasNext(); ) {
             CharSequence name = all.next().getKey();

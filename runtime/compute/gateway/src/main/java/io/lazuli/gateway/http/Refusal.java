@@ -2,17 +2,17 @@ package io.lazuli.gateway.http;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 
-/** A request is not passed on, and its connection cannot be used further. */
+/** A request is not passed on, and an HTTP/1 connection cannot be used further. */
 public final class Refusal extends Exception {
 
     private final transient Page page;
 
-    Refusal(HttpResponseStatus status, String explanation) {
+    public Refusal(HttpResponseStatus status, String explanation) {
         super(explanation, null, false, false);
         page = Page.error(status, explanation);
     }
 
-    static Refusal badRequest(String explanation) {
+    public static Refusal badRequest(String explanation) {
         return new Refusal(HttpResponseStatus.BAD_REQUEST, explanation);
     }
 

@@ -65,7 +65,7 @@ public record RequestHead(
             };
         }
         if (request.protocolVersion().majorVersion() != 1) {
-            throw new Refusal(HttpResponseStatus.HTTP_VERSION_NOT_SUPPORTED, "The gateway speaks HTTP/1.1 and HTTP/1.0.");
+            throw new Refusal(HttpResponseStatus.HTTP_VERSION_NOT_SUPPORTED, "This connection speaks HTTP/1.1 and HTTP/1.0.");
         }
         if (request.method().equals(HttpMethod.CONNECT) || request.method().name().length() > MAX_METHOD_CHARS) {
             throw new Refusal(HttpResponseStatus.NOT_IMPLEMENTED, "The gateway does not pass this method on.");

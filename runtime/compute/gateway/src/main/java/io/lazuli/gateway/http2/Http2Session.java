@@ -102,6 +102,10 @@ public abstract class Http2Session {
         codec.onError(codec.context(), false, new Http2Exception(error, reason));
     }
 
+    protected final long streamBacklogBytes() {
+        return unwrittenBytes;
+    }
+
     /** The bytes of all bodies that have passed flow control. */
     protected final long sentBodyBytes() {
         return codec.grantedBytes() - codec.encoder().flowController().windowSize(connection().connectionStream());
