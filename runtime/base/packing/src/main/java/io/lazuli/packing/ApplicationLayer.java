@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipFile;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -94,11 +95,21 @@ public record ApplicationLayer(Packed application, int uid, int gid) {
      */
     public Packed pack(String serviceConf, boolean withFiles, Path scratch) throws IOException, PackingException {
         try (ZipFile zip = new ZipFile(application.file().toFile())) {
-            Tree tree = withFiles ? PackedZip.read(zip, application.file()) : new Tree();
+            Tree tree = withFiles ? PackedZip.read(zip, application.file()) : pages(zip, serviceConf);
             tree.add(RoleFinder.SERVICE_CONFS.stream().filter(tree::isFile).findFirst().orElse(RoleFinder.SERVICE_CONF),
                     Item.File.ofText(serviceConf));
             return new Packed(Packer.write(tree, List.of(), scratch).file(), true, true, application.found(), application.notes(),
                     application.leftOutEnv());
         }
+    }
+
+    private Tree pages(ZipFile zip, String serviceConf) throws IOException, PackingException {
+        List<String> paths = PageKeys.keptPaths(serviceConf);
+        if (application.ofFolder()) {
+            return PageKeys.copy(paths, PackedZip.read(zip, application.file())::file);
+        }
+        return PageKeys.copy(paths, path -> Stream.of(PageKeys.SPRING_BOOT_FOLDER + "/" + path, path).map(zip::getEntry)
+                .filter(entry -> entry != null && !entry.isDirectory()).findFirst()
+                .map(entry -> new Item.File(entry.getSize(), Item.Mode.PLAIN, 0, () -> zip.getInputStream(entry))));
     }
 }

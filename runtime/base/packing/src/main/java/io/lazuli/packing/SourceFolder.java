@@ -106,9 +106,19 @@ public final class SourceFolder implements Closeable {
 
     /** The top and the folders on the way to a {@code service.conf} or a Dockerfile, whatever Git ignores. */
     public Tree outline() throws IOException, PackingException {
-        Tree first = along(OUTLINED);
-        List<String> targets = OUTLINED.stream().flatMap(path -> first.resolve(path).stream()).toList();
-        return OUTLINED.containsAll(targets) ? first : along(Stream.concat(OUTLINED.stream(), targets.stream()).toList());
+        return alongLinks(OUTLINED);
+    }
+
+    /** Only the pages for the gateway, for a package whose other files are in an image. */
+    public Tree pages(String serviceConf) throws IOException, PackingException {
+        List<String> paths = PageKeys.keptPaths(serviceConf);
+        return PageKeys.copy(paths, alongLinks(paths)::file);
+    }
+
+    private Tree alongLinks(List<String> paths) throws IOException, PackingException {
+        Tree first = along(paths);
+        List<String> targets = paths.stream().flatMap(path -> first.resolve(path).stream()).toList();
+        return paths.containsAll(targets) ? first : along(Stream.concat(paths.stream(), targets.stream()).toList());
     }
 
     private Tree along(List<String> paths) throws IOException, PackingException {

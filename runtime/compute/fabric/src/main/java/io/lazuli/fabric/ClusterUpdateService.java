@@ -478,7 +478,16 @@ final class ClusterUpdateService implements UpdateService {
                                 .thenCompose(level -> pinned(state, cause, next, change))
                                 .thenApply(pinned -> DeployablePackage.of(state.name(), digest, manifest, pinned, settings));
             });
-        });
+        }).thenCompose(checked -> cause == Cause.ROLLBACK ? CompletableFuture.completedStage(checked)
+                : admitPolicies(state, checked));
+    }
+
+    private CompletionStage<DeployablePackage> admitPolicies(DeploymentState state, DeployablePackage checked) {
+        PolicyAdmission admission =
+                new PolicyAdmission(state.current().webRoles(state.name(), state.tenancy()), checked.webRoles(state.name()));
+        admission.check(settings);
+        return found(admission.newPages(), page -> explained(packages.page(page)).thenApply(content -> Optional.empty()))
+                .thenApply(readable -> checked);
     }
 
     private CompletionStage<Overrides> pinned(DeploymentState state, Cause cause, Overrides next, Change change) {

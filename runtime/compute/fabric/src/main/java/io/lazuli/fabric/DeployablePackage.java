@@ -24,6 +24,7 @@ import io.lazuli.host.Tenancy;
 import io.lazuli.host.VolumeOptions;
 import io.lazuli.host.WebOptions;
 import io.lazuli.host.WebRoleInfo;
+import io.lazuli.host.packages.GatewayConf;
 import io.lazuli.host.packages.IdentityConf;
 import io.lazuli.host.packages.ImageConf;
 import io.lazuli.host.packages.InvalidPackageException;
@@ -63,7 +64,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
     static DeployablePackage read(String name, Path jar, Overrides overrides, FabricSettings settings) {
         try {
             PackageManifest manifest = RolePackage.read(jar);
-            return of(name, FileDigest.of(jar), manifest, overrides, settings);
+            DeployablePackage checked = of(name, FileDigest.of(jar), manifest, overrides, settings);
+            new PolicyAdmission(List.of(), checked.webRoles(name)).check(settings);
+            return checked;
         } catch (InvalidPackageException | IOException e) {
             throw unreadable(e);
         }
@@ -124,11 +127,15 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
         return roles.stream().filter(role -> role.options().listens(role.kind()))
                 .map(role -> new WebRoleInfo(deployment, role.name(), role.options().routes(), "", false, List.of(),
                         role.kind() == RoleKind.ENTITY, List.of())
+                        .withPolicy(role.gatewayPolicy(roles, digest))
                         .withExposure(Exposure.of(Tenancy.DEFAULT, role.kind(), role.options()))).toList();
     }
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
+        if (hasGatewayKeys()) {
+            return FormatLevel.GATEWAY;
+        }
         if (roles.stream().anyMatch(role -> !role.options().image().equals(ImageOptions.NONE))
                 || overrides.keys().values().stream().flatMap(keys -> keys.keySet().stream()).anyMatch(ImageConf::isKey)) {
             return FormatLevel.IMAGES;
@@ -191,8 +198,16 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
         return roles.stream().allMatch(role -> role.options().equals(RoleOptions.NONE)) ? FormatLevel.FIRST : FormatLevel.WEB_ROLES;
     }
 
+    private boolean hasGatewayKeys() {
+        return roles.stream().anyMatch(role -> role.options().web().hasGatewayKeys())
+                || overrides.keys().values().stream().flatMap(keys -> keys.keySet().stream()).anyMatch(GatewayConf::isKey);
+    }
+
     /** What needs that level, for people. */
     String feature() {
+        if (hasGatewayKeys()) {
+            return "the keys for the gateway, such as protocol and compression, which need format level " + FormatLevel.GATEWAY;
+        }
         if (formatLevel() == FormatLevel.IMAGES) {
             return "images and the keys depends-on and starts-after, which need format level " + FormatLevel.IMAGES;
         }

@@ -25,6 +25,7 @@ import io.lazuli.host.SignInRule;
 import io.lazuli.host.Sizing;
 import io.lazuli.host.VolumeOptions;
 import io.lazuli.host.WebOptions;
+import io.lazuli.host.packages.GatewayConf;
 import io.lazuli.host.packages.NetworkConf;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.VolumeConf;
@@ -212,6 +213,7 @@ final class RoleValues {
         values.put("concurrency", unlessZero(options.maxSteps(), ""));
         values.put(WorkflowConf.HOLD_ON_EXCEPTION, options.holdsOnException() ? "true" : "");
         values.putAll(described(options.web()));
+        values.putAll(GatewayConf.values(options.web()));
         values.putAll(described(options.sizing()));
         values.putAll(described(options.identity()));
         values.putAll(described(options.network()));

@@ -459,7 +459,7 @@ final class Exchange implements RequestForwarder.Listener {
     }
 
     private void turnAway() {
-        expel(Pages.MAINTENANCE);
+        expel(shared.customPages.maintenance(role.info(), Pages.MAINTENANCE));
     }
 
     private Page timedOut() {
@@ -481,7 +481,7 @@ final class Exchange implements RequestForwarder.Listener {
 
     /** Ends the request with an error of the gateway, on the deployment's own page if it has one. */
     void fail(Page page) {
-        answerWith(page);
+        answerWith(shared.customPages.error(role.info(), page));
     }
 
     private void endCall(GrpcStatus status, String message) {

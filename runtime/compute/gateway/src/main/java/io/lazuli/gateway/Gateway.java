@@ -5,6 +5,8 @@ import io.lazuli.gateway.signin.Identities;
 import io.lazuli.gateway.signin.SignInCheck;
 import io.lazuli.host.EntityShortcut;
 import io.lazuli.host.GatewayDemand;
+import io.lazuli.host.PageContent;
+import io.lazuli.host.PageFile;
 import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.Clock;
@@ -30,6 +32,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -136,6 +139,11 @@ public final class Gateway implements AutoCloseable {
         shared.sandboxes = connector;
     }
 
+    /** Until this is called, all roles have the gateway's own pages. Each stage must end by itself. */
+    public void readPagesFrom(Function<PageFile, CompletionStage<PageContent>> packages) {
+        shared.customPages.readFrom(packages);
+    }
+
     public PrivatePorts privatePorts() {
         return privatePorts;
     }
@@ -179,6 +187,7 @@ public final class Gateway implements AutoCloseable {
      */
     public void update(List<WebRoleInfo> roles, List<WebInstance> instances) {
         shared.log.keepOnly(roles.stream().map(WebRoleInfo::deployment).collect(Collectors.toSet()));
+        shared.customPages.update(roles);
         shared.table = shared.table.update(roles, instances, shared.clock.nanos());
         shared.holdLimiter.keepOnly(shared.table.holding().stream().map(ServedRole::demand).collect(Collectors.toSet()));
         shared.portLimiter.keepOnly(port -> shared.table.find(port.deployment(), port.role()).isPresent());
@@ -248,6 +257,7 @@ public final class Gateway implements AutoCloseable {
     @Override
     public void close() {
         publicPorts.close();
+        shared.customPages.close();
         NativeLoops.close(vertx);
     }
 }

@@ -26,6 +26,7 @@ final class SharedState {
     final GatewayLocation location;
     final Clock clock;
     final Pages pages;
+    final CustomPages customPages = new CustomPages();
     final Origins origins;
     final RequestLog log;
     final Semaphore waitingRequests;

@@ -111,6 +111,12 @@ public record RoleOptions(
                 job, queue, entity, maxSteps, other, sizing, databases, identity, holdsOnException, network, volumes, image);
     }
 
+    /** Only gateways read the policy, so instances neither get it nor restart for it. */
+    public RoleOptions withoutGatewayPolicy() {
+        return web.policy().equals(GatewayPolicy.NONE) ? this
+                : withWeb(web.withGatewayKeys(web.protocol(), web.healthService(), GatewayPolicy.NONE));
+    }
+
     public RoleOptions withSizing(Sizing other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,

@@ -33,7 +33,8 @@ public record SharedSetting(String key, Optional<String> whyFixed) {
             "gateway.public-ports", "admin.trusted-proxies", "gateway.trusted-proxies", "http.trusted-proxies",
             "identity.trusted-proxies", "audit.retention", "database.archive.retention", "database.limits.connections",
             "database.limits.memory", "fabric.blobs.max-backlog", "fabric.blobs.max-containers", "fabric.blobs.search-interval",
-            "fabric.rebalance.automatic", "fabric.rebalance.delay");
+            "fabric.rebalance.automatic", "fabric.rebalance.delay", "gateway.max-body-size", "gateway.max-silence-timeout",
+            "gateway.max-stream-silence-timeout");
 
     /** Sorted by key. */
     public static final List<SharedSetting> ALL = Stream.of(

@@ -141,7 +141,7 @@ final class DockerfileApplication implements ImageApplication {
     @Override
     public PackageDraft files() throws IOException, PackingException {
         return roles.values().stream().allMatch(role -> runsCommand(role) && !role.hasPath("files"))
-                ? new PackageDraft() : PackageDraft.of(folder.select().tree());
+                ? PackageDraft.of(folder.pages(text)) : PackageDraft.of(folder.select().tree());
     }
 
     @Override

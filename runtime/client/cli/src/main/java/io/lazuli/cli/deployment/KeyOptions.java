@@ -22,7 +22,8 @@ public final class KeyOptions {
     private static final String OF_DATABASE = Overrides.ALL_ROLES + ".database.";
     /** Not {@code scale.queue} and {@code scale.time-zone}: these are also keys of a role whose name is {@code scale}. */
     private static final Pattern OF_BLOCK =
-            Pattern.compile("scale\\.(min|max|[a-z]+-per-instance|cpu-percent|timetable|shrink-after)|resources\\.(memory|cpu)");
+            Pattern.compile("scale\\.(min|max|[a-z]+-per-instance|cpu-percent|timetable|shrink-after)|resources\\.(memory|cpu)"
+                    + "|response-headers\\..*");
 
     @Option(names = "--health", paramLabel = "[ROLE=]PATH", description = "The path of a web role's health check.")
     private List<String> health = List.of();

@@ -12,7 +12,7 @@ import java.time.Duration;
 public record FabricSettings(
         int maxDeployments, int maxInstancesPerRole, int maxSettingsBytesPerRole, int shards, Duration requestTimeout,
         Duration askTimeout, Duration settleTimeout, Duration quietTime, Duration planDelay, Duration resyncInterval,
-        Duration registrationLock, Duration registrationGrace, String cloudDomain) {
+        Duration registrationLock, Duration registrationGrace, String cloudDomain, GatewayMaxima gatewayMaxima) {
 
     /** @throws io.lazuli.kernel.SettingsException if a value is missing or out of range */
     public static FabricSettings of(Config config) {
@@ -30,7 +30,8 @@ public record FabricSettings(
                 duration(reader, "resync-interval", 100, 600_000),
                 duration(reader, "registration-lock", 1_000, 600_000),
                 duration(reader, "registration-grace", 60_000, 86_400_000),
-                cloudDomain(new SettingsReader(config)));
+                cloudDomain(new SettingsReader(config)),
+                GatewayMaxima.of(config));
     }
 
     private static String cloudDomain(SettingsReader reader) {

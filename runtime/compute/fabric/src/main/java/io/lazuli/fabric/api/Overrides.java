@@ -2,8 +2,10 @@ package io.lazuli.fabric.api;
 
 import io.lazuli.host.Route;
 import io.lazuli.host.SecretRef;
+import io.lazuli.host.packages.GatewayConf;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -75,8 +77,11 @@ public record Overrides(Map<String, String> values, boolean complete) {
         return new Overrides(values, true);
     }
 
-    /** The key by which a setting is known, whether its value is plain or a secret. Other keys stay as they are. */
+    /** The key by which a setting is known, whether its value is plain or a secret. A header is known in lower case. */
     public static String slot(String key) {
+        if (property(key).startsWith(KEYS + GatewayConf.RESPONSE_HEADERS)) {
+            return key.toLowerCase(Locale.ROOT);
+        }
         return property(key).startsWith(SECRETS) ? key(role(key), SETTINGS + property(key).substring(SECRETS.length())) : key;
     }
 
@@ -88,7 +93,7 @@ public record Overrides(Map<String, String> values, boolean complete) {
     public Predicate<String> gives() {
         Set<String> slots = slots();
         return key -> slots.contains(slot(key)) || slots.contains(slot(key(ALL_ROLES, property(key))))
-                || slots.contains(key(role(key), KEYS + property(key)));
+                || slots.contains(slot(key(role(key), KEYS + property(key))));
     }
 
     public static String key(String role, String property) {

@@ -2,10 +2,12 @@ package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.controller.ControllerReply.Refused;
+import io.lazuli.host.GatewayPolicy;
 import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.PublicPort;
 import io.lazuli.host.Route;
 import io.lazuli.host.WebRoleInfo;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +25,8 @@ final class RouteClaims {
     static final int MAX_ROUTES = 2_000;
     /** So many client networks take the room of one route. */
     private static final int NETWORKS_PER_ROUTE = 8;
+    /** So many bytes of a gateway policy do too. */
+    private static final int POLICY_BYTES_PER_ROUTE = 500;
 
     private record Claim(List<WebRoleInfo> roles, long atNanos) {}
 
@@ -72,7 +76,12 @@ final class RouteClaims {
         NetworkOptions network = role.exposure().options();
         int clientNetworks = network.clientNetworks().size()
                 + network.published().stream().mapToInt(port -> port.clientNetworks().size()).sum();
-        return 1 + role.routes().size() + network.ports().size() + clientNetworks / NETWORKS_PER_ROUTE;
+        return 1 + role.routes().size() + network.ports().size() + clientNetworks / NETWORKS_PER_ROUTE
+                + textBytes(role.policy()) / POLICY_BYTES_PER_ROUTE;
+    }
+
+    private static int textBytes(GatewayPolicy policy) {
+        return (policy.canonicalHost() + policy.responseHeaders() + policy.pages()).getBytes(StandardCharsets.UTF_8).length;
     }
 
     private static Optional<Refused> takenPort(List<WebRoleInfo> wanted, List<WebRoleInfo> others) {

@@ -1,6 +1,7 @@
 package io.lazuli.fabric.deployment;
 
 import io.lazuli.host.DatabaseRef;
+import io.lazuli.host.GatewayPolicy;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.RoleKind;
@@ -8,6 +9,7 @@ import io.lazuli.host.RoleOptions;
 import io.lazuli.host.ScaleRule;
 import io.lazuli.host.SecretRef;
 import io.lazuli.host.VolumeMount;
+import io.lazuli.host.WebRoleInfo;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +66,7 @@ public record RoleSpec(
 
     private RoleSpec withoutCountAndRoutes() {
         return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, 0,
-                options.withRoutes(List.of()).withSizing(options.sizing().ofInstances())
+                options.withRoutes(List.of()).withoutGatewayPolicy().withSizing(options.sizing().ofInstances())
                         .withImage(options.image().withoutNames()), secrets);
     }
 
@@ -75,6 +77,13 @@ public record RoleSpec(
     /** The databases of a version, which all of its roles share. */
     public static List<DatabaseRef> databasesOf(List<RoleSpec> roles) {
         return roles.isEmpty() ? List.of() : roles.getFirst().options().databases();
+    }
+
+    /** Its policy for the catalog. It takes the pages that it lacks from the main role of its version. */
+    public GatewayPolicy gatewayPolicy(List<RoleSpec> version, String packageDigest) {
+        GatewayPolicy own = GatewayPolicy.of(options, packageDigest);
+        return version.stream().filter(role -> options.servesHttp(kind) && role.name.equals(WebRoleInfo.MAIN_ROLE)).findAny()
+                .map(main -> own.orPagesOf(GatewayPolicy.of(main.options, packageDigest))).orElse(own);
     }
 
     /** Of its plain settings and of its secrets. */

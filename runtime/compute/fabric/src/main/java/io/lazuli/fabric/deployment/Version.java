@@ -72,6 +72,7 @@ public record Version(
                 deployment, role.name(), role.options().routes(), "", false,
                 role.kind() == RoleKind.ENTITY ? List.of() : List.of(roleGeneration(role.name())), role.kind() == RoleKind.ENTITY,
                 role.options().entity().httpCommands()).withSignIn(role.options().identity().signIn())
+                .withPolicy(role.gatewayPolicy(roles, packageDigest))
                 .withExposure(Exposure.of(tenancy, role.kind(), role.options()))).toList();
     }
 
@@ -93,7 +94,8 @@ public record Version(
                 InstanceSpec spec = new InstanceSpec(
                         new InstanceKey(deployment, role.name(), index), generation(role.name(), index), packageDigest,
                         role.kind(), role.roleClass(), role.isolation(), role.settings(), role.stopTimeoutMillis(),
-                        role.memoryMib(), role.options(), roleGeneration(role.name())).withSecrets(role.secrets())
+                        role.memoryMib(), role.options().withoutGatewayPolicy(), roleGeneration(role.name()))
+                        .withSecrets(role.secrets())
                         .withVolumeVersion(role.ownVolumes().isEmpty() ? VolumeVersion.NONE
                                 : new VolumeVersion(number, 0, false));
                 copies.add(new DesiredCopy(spec, number, DesiredCopy.Use.PRIMARY, false, endedNodes(role.name(), index)));

@@ -107,8 +107,8 @@ public final class WebRoles {
     }
 
     /**
-     * A role keeps its old routes and sign-in until the update ends. A new one has only its default names till then. While the
-     * sign-in changes, commands go through instances, because each of those has the rule of its version.
+     * A role keeps its old routes, policy and sign-in until the update ends. A new one has only its default names till then.
+     * While the sign-in changes, commands go through instances, because each of those has the rule of its version.
      */
     private static List<WebRoleInfo> merged(List<WebRoleInfo> current, List<WebRoleInfo> target) {
         Map<String, WebRoleInfo> byName = new LinkedHashMap<>();
@@ -122,7 +122,7 @@ public final class WebRoles {
                     next.deployment(), next.role(), old.map(WebRoleInfo::routes).orElse(List.of()), "", false,
                     Stream.concat(old.stream(), Stream.of(next)).flatMap(role -> role.roleGenerations().stream()).toList(),
                     next.entities(), next.commands().stream().filter(commands::contains).toList()).withSignIn(before.signIn())
-                    .withExposure(Exposures.merged(old.orElse(next).exposure(), next.exposure())));
+                    .withPolicy(before.policy()).withExposure(Exposures.merged(old.orElse(next).exposure(), next.exposure())));
         }
         return List.copyOf(byName.values());
     }

@@ -72,7 +72,7 @@ final class ImageFormat {
         return words;
     }
 
-    private static Map<String, String> byName(JsonNode json, String name) {
+    static Map<String, String> byName(JsonNode json, String name) {
         Map<String, String> values = new TreeMap<>();
         field(json, name).properties().forEach(entry -> values.put(entry.getKey(), entry.getValue().asText()));
         return values;

@@ -20,13 +20,14 @@ final class WebFormat {
                     .put("cookieAffinity", web.cookieAffinity()).put("rawTarget", web.rawTarget()).put("war", web.war())
                     .put("storedSessions", web.storedSessions()).put("site", web.site()).put("fallback", web.fallback());
         }
+        GatewayFormat.writeOptions(options, web);
     }
 
     static WebOptions options(JsonNode options) {
         JsonNode json = options.get("web");
-        return json == null ? WebOptions.NONE : new WebOptions(
+        return json == null ? WebOptions.NONE : GatewayFormat.added(options, new WebOptions(
                 number(json, "healthTimeoutMillis"), number(json, "healthIntervalMillis"), text(json, "healthStatuses"),
                 field(json, "cookieAffinity").asBoolean(), field(json, "rawTarget").asBoolean(), text(json, "war"),
-                field(json, "storedSessions").asBoolean(), text(json, "site"), text(json, "fallback"));
+                field(json, "storedSessions").asBoolean(), text(json, "site"), text(json, "fallback")));
     }
 }

@@ -2,6 +2,8 @@ package io.lazuli.fabric.packages;
 
 import static io.lazuli.fabric.packages.StorageCalls.retrying;
 
+import io.lazuli.host.PageContent;
+import io.lazuli.host.PageFile;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageDescription;
 import io.lazuli.host.packages.PackageManifest;
@@ -9,6 +11,7 @@ import io.lazuli.host.packages.PackageSource;
 import io.lazuli.host.packages.PackageSource.Stored;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.host.packages.RoleQuantities;
+import io.lazuli.host.site.PackagePages;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.FileDigest;
@@ -139,6 +142,9 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
                 && (RolePackage.rulesOf(jar) == ProcfileRules.HEROKU || RoleQuantities.hasBuildKey(description.serviceConf()))) {
             require(FormatLevel.BUILDS, "Heroku's rules and the key build");
         }
+        if (formatLevel.getAsInt() < FormatLevel.GATEWAY && RoleQuantities.hasGatewayKeys(description.serviceConf())) {
+            require(FormatLevel.GATEWAY, "the keys for the gateway, such as protocol and compression");
+        }
         if (formatLevel.getAsInt() >= FormatLevel.UPDATES) {
             blobs.write(digest, jar, description);
         } else if (Files.size(jar) <= PackageRows.MAX_PACKAGE_BYTES) {
@@ -205,6 +211,12 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
     public byte[] read(String digest, long offset, int maxBytes) throws IOException {
         Optional<byte[]> inRows = rows.read(digest, offset, maxBytes);
         return inRows.isPresent() ? inRows.get() : blobs.read(digest, offset, maxBytes);
+    }
+
+    @Override
+    public CompletionStage<PageContent> page(PageFile file) {
+        String digest = file.packageDigest();
+        return retrying(lookUps, () -> PackagePages.read(new StoredZip(this, digest, lengthBytes(digest)), file));
     }
 
     private interface FileUse<T> {

@@ -14,6 +14,7 @@ import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.Route;
 import io.lazuli.host.SecretRef;
+import io.lazuli.host.packages.GatewayConf;
 import io.lazuli.host.packages.PackageLimits;
 import io.lazuli.host.packages.RoleQuantities;
 import io.lazuli.host.packages.VolumeConf;
@@ -104,7 +105,7 @@ final class ChangeParameters {
                 throw ApiException.invalid("a key is set as role.key=value, as in web.health=/up, not as '" + text + "'");
             }
             String name = key.group(2).strip();
-            String value = unquoted(key.group(3).strip());
+            String value = unquoted(name, key.group(3).strip());
             RoleQuantities.doubt(name, value).ifPresent(doubt -> {
                 throw ApiException.invalid(name + ": " + doubt);
             });
@@ -117,8 +118,11 @@ final class ChangeParameters {
         return keys;
     }
 
-    /** People copy values from a {@code service.conf}. */
-    private static String unquoted(String value) {
+    /** People copy values from a {@code service.conf}. The values of one header have quotes of their own. */
+    private static String unquoted(String key, String value) {
+        if (key.equalsIgnoreCase(GatewayConf.RESPONSE_HEADERS + ".Clear-Site-Data") && !value.equals("\"\"")) {
+            return value;
+        }
         return value.matches("\"[^\"]*\"") ? value.substring(1, value.length() - 1) : value;
     }
 

@@ -32,7 +32,7 @@ public final class Samples {
     public static FabricSettings settings() {
         return new FabricSettings(
                 3, 50, 8 << 10, 4, Duration.ofMinutes(10), Duration.ofMinutes(10), Duration.ofMinutes(10), Duration.ZERO,
-                Duration.ofMillis(5), Duration.ofMillis(200), Duration.ofSeconds(60), Duration.ofMinutes(10), "");
+                Duration.ofMillis(5), Duration.ofMillis(200), Duration.ofSeconds(60), Duration.ofMinutes(10), "", GatewayMaxima.NONE);
     }
 
     public static RoleSpec role(String name, int instances) {

@@ -15,6 +15,7 @@ import io.lazuli.fabric.api.BlobFeeds;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.GatewayMaxima;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.NotedDisposals;
 import io.lazuli.fabric.api.Overrides;
@@ -310,7 +311,7 @@ class ControllerTest {
         FabricSettings s = Samples.settings();
         controller = startController(new FabricSettings(
                 s.maxDeployments(), s.maxInstancesPerRole(), s.maxSettingsBytesPerRole(), s.shards(), s.requestTimeout(), s.askTimeout(),
-                s.settleTimeout(), Duration.ofSeconds(3), s.planDelay(), s.resyncInterval(), s.registrationLock(), s.registrationGrace(), ""));
+                s.settleTimeout(), Duration.ofSeconds(3), s.planDelay(), s.resyncInterval(), s.registrationLock(), s.registrationGrace(), "", GatewayMaxima.NONE));
         members(agent(2));
         seen.get(2).expectNoMessage(A_WHILE);
         members(member(2), agent(3));
@@ -513,7 +514,7 @@ class ControllerTest {
         FabricSettings s = Samples.settings();
         controller = startController(new FabricSettings(
                 s.maxDeployments(), s.maxInstancesPerRole(), s.maxSettingsBytesPerRole(), s.shards(), s.requestTimeout(), s.askTimeout(),
-                Duration.ofMillis(300), s.quietTime(), s.planDelay(), s.resyncInterval(), s.registrationLock(), s.registrationGrace(), ""), members);
+                Duration.ofMillis(300), s.quietTime(), s.planDelay(), s.resyncInterval(), s.registrationLock(), s.registrationGrace(), "", GatewayMaxima.NONE), members);
     }
 
     private void restartController() {
@@ -526,7 +527,7 @@ class ControllerTest {
         FabricSettings s = Samples.settings();
         controller = startController(new FabricSettings(
                 s.maxDeployments(), s.maxInstancesPerRole(), s.maxSettingsBytesPerRole(), s.shards(), s.requestTimeout(), s.askTimeout(),
-                s.settleTimeout(), s.quietTime(), s.planDelay(), Duration.ofHours(1), s.registrationLock(), s.registrationGrace(), ""));
+                s.settleTimeout(), s.quietTime(), s.planDelay(), Duration.ofHours(1), s.registrationLock(), s.registrationGrace(), "", GatewayMaxima.NONE));
     }
 
     private ActorRef<Deployment.Command> entity(String name) {

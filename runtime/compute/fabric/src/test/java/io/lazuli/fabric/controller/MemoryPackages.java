@@ -1,5 +1,7 @@
 package io.lazuli.fabric.controller;
 
+import io.lazuli.host.PageContent;
+import io.lazuli.host.PageFile;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageDescription;
 import io.lazuli.host.packages.PackageManifest;
@@ -65,6 +67,11 @@ public final class MemoryPackages implements PackageSource {
         } catch (InvalidPackageException e) {
             return CompletableFuture.failedStage(e);
         }
+    }
+
+    @Override
+    public CompletionStage<PageContent> page(PageFile file) {
+        return CompletableFuture.failedStage(new UnsupportedOperationException());
     }
 
     @Override

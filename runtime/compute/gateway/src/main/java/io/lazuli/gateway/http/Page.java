@@ -1,19 +1,26 @@
 package io.lazuli.gateway.http;
 
+import io.lazuli.host.PageContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * An answer of the gateway itself. Unless its headers say otherwise it is plain text, so nothing in it can be taken for markup.
  *
  * @param headers beside the usual ones, or in their place
+ * @param content a deployment's page, which is sent in the place of the text
  */
-public record Page(HttpResponseStatus status, String text, Map<String, String> headers) {
+public record Page(HttpResponseStatus status, String text, Map<String, String> headers, Optional<PageContent> content) {
+
+    public Page(HttpResponseStatus status, String text, Map<String, String> headers) {
+        this(status, text, headers, Optional.empty());
+    }
 
     public Page(HttpResponseStatus status, String text) {
         this(status, text, Map.of());
@@ -35,11 +42,15 @@ public record Page(HttpResponseStatus status, String text, Map<String, String> h
     public Page with(String header, String value) {
         Map<String, String> more = new TreeMap<>(headers);
         more.put(header, value);
-        return new Page(status, text, more);
+        return new Page(status, text, more, content);
+    }
+
+    public Page withContent(PageContent other) {
+        return new Page(status, text, headers, Optional.of(other)).with("Content-Type", other.contentType());
     }
 
     public byte[] body() {
-        return text.getBytes(StandardCharsets.UTF_8);
+        return content.map(PageContent::bytes).orElseGet(() -> text.getBytes(StandardCharsets.UTF_8));
     }
 
     public HttpResponse head() {

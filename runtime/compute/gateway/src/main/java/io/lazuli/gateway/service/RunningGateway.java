@@ -12,6 +12,7 @@ import io.lazuli.gateway.feed.PublicPortBinder;
 import io.lazuli.gateway.signin.Identities;
 import io.lazuli.host.CloudDomain;
 import io.lazuli.host.EntityShortcut;
+import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.ports.PortTable;
@@ -81,6 +82,7 @@ record RunningGateway(Gateway gateway, GatewayLocation place, EdgeState state, C
         gateway.shortcut(node.require(EntityShortcut.class));
         gateway.signIn(new Identities(
                 node.require(Authenticator.class), node.require(BrowserSignIn.class), node.require(ManagedIdentities.class)));
+        gateway.readPagesFrom(node.require(PackageSource.class)::page);
         gateway.reachSandboxesBy(NodeRelay.sandboxesOf(node));
     }
 

@@ -23,6 +23,7 @@ import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeCapacity;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.NodeUse;
+import io.lazuli.host.PageFile;
 import io.lazuli.host.ProgramSearch;
 import io.lazuli.host.PublicPort;
 import io.lazuli.host.RelayAccess;
@@ -97,6 +98,7 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(2701, GatewayPolicy.class)
                 .message(2702, RequestLimits.class)
                 .message(2703, TrafficState.class)
+                .message(2710, PageFile.class)
                 .message(2190, NetworkOptions.class)
                 .message(2191, PublicPort.class)
                 .message(2192, Exposure.class)

@@ -1,6 +1,8 @@
 package io.lazuli.host.packages;
 
 import io.lazuli.host.PackageFetcher;
+import io.lazuli.host.PageContent;
+import io.lazuli.host.PageFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +34,9 @@ public interface PackageSource extends PackageFetcher {
 
     /** As {@link #manifest(String)}, with {@linkplain RoleKeys keys} that are set by hand, by role and then by key. */
     CompletionStage<PackageManifest> manifest(String digest, Map<String, Map<String, String>> keys);
+
+    /** Reads a page without fetching its package. Fails with {@link InvalidPackageException} if it is missing or too large. */
+    CompletionStage<PageContent> page(PageFile file);
 
     /** All that may be deleted if nobody needs it. */
     CompletionStage<List<Stored>> list();

@@ -46,7 +46,8 @@ public final class RoleKeys {
             .filter(key -> !OF_CODE.contains(key) && !WITH_OWN_FLAG.containsKey(key))
             .flatMap(key -> SizingConf.BLOCKS.containsKey(key)
                     ? SizingConf.BLOCKS.get(key).stream().map(inner -> key + "." + inner) : Stream.of(key))
-            .map(key -> BY_PORT_NAME.contains(key) || key.equals(VolumeConf.VOLUMES) ? key + ".NAME" : key)
+            .map(key -> BY_PORT_NAME.contains(key) || key.equals(VolumeConf.VOLUMES) || key.equals(GatewayConf.RESPONSE_HEADERS)
+                    ? key + ".NAME" : key)
             .sorted().toList();
 
     private RoleKeys() {}
@@ -105,6 +106,11 @@ public final class RoleKeys {
 
     /** A public port is a number or a block. One of its keys never takes the place of the others. */
     private static Config with(Config all, String rolePrefix, String key, ConfigValue value) {
+        Matcher header = ResponseHeaderConf.OF_HEADER.matcher(key);
+        if (header.matches()) {
+            return ResponseHeaderConf.without(all, rolePrefix + GatewayConf.RESPONSE_HEADERS, header.group(1))
+                    .withValue(rolePrefix + key, value);
+        }
         Matcher port = OF_PORT.matcher(key);
         if (!key.startsWith(NetworkConf.PUBLISH) || !port.matches()) {
             return all.withValue(rolePrefix + key, value);
@@ -117,7 +123,8 @@ public final class RoleKeys {
     }
 
     private static void checkName(String key) throws InvalidPackageException {
-        if (SETTABLE.contains(key) || OF_PORT.matcher(key).matches() || VolumeConf.OF_VOLUME.matcher(key).matches()) {
+        if (SETTABLE.contains(key) || OF_PORT.matcher(key).matches() || VolumeConf.OF_VOLUME.matcher(key).matches()
+                || ResponseHeaderConf.OF_HEADER.matcher(key).matches()) {
             return;
         }
         String problem;
@@ -131,6 +138,8 @@ public final class RoleKeys {
             problem = "is no key of a port; write these as in web.ports.ssh=22, web.publish.ssh=2222 and web.publish.ssh.tls=on";
         } else if (key.split("\\.", 2)[0].equals(VolumeConf.VOLUMES)) {
             problem = "is no key of a volume; write --volume [ROLE.]NAME[=PATH][,size=SIZE], or web.volumes.data.size=20G";
+        } else if (key.startsWith(GatewayConf.RESPONSE_HEADERS)) {
+            problem = "names no header; write it as in web.response-headers.X-Frame-Options=DENY";
         } else if (SizingConf.BLOCKS.containsKey(key)) {
             problem = "is a block of keys; these can be set: "
                     + String.join(", ", SETTABLE.stream().filter(inner -> inner.startsWith(key + ".")).toList());

@@ -1,10 +1,14 @@
 package io.lazuli.host.packages;
 
 import com.sun.net.httpserver.HttpHandler;
+import io.lazuli.host.GatewayPolicy;
 import io.lazuli.host.Isolation;
+import io.lazuli.host.PageFile;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.InvalidPackageException.Code;
+import io.lazuli.host.site.PackagePages;
+import io.lazuli.host.site.ZipSource;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.packing.JavaArchive;
 import io.lazuli.packing.NodeProject;
@@ -103,6 +107,9 @@ public final class RolePackage {
 
     private static void checkRole(RoleManifest role, PackageArchive archive, Path jar) throws IOException, InvalidPackageException {
         SiteCheck.check(role, jar);
+        for (PageFile page : GatewayPolicy.of(role.options(), "").pages()) {
+            PackagePages.read(new ZipSource.Local(jar), page);
+        }
         if (role.isolation() == Isolation.PROCESS) {
             if (!role.options().web().runsWar() && !role.options().hasImage()) {
                 ProgramCommand.check(role, archive);

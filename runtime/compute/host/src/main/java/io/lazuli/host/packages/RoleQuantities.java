@@ -104,6 +104,11 @@ public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
         return ServiceConfText.parse(serviceConf, ServiceConf.PATH).containsKey(ServiceConf.BUILD);
     }
 
+    /** Whether the text has a key that versions before format level 28 do not know. */
+    public static boolean hasGatewayKeys(String serviceConf) {
+        return hasKey(serviceConf, GatewayConf::isKey);
+    }
+
     private static boolean hasKey(String serviceConf, Predicate<String> wanted) {
         Config config = ConfigFile.parse(serviceConf, ConfigParseOptions.defaults()).resolve(ConfigResolveOptions.noSystem());
         return config.getObject("roles").keySet().stream().flatMap(role -> config.getObject("roles." + role).keySet().stream())
@@ -124,8 +129,9 @@ public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
             case "instances", "max-unavailable", "retries", "concurrency", "max-attempts", "max-live" -> Quantity.COUNT;
             case "heartbeat", "retry-delay", "health-interval", "scale.shrink-after" -> Quantity.DURATION;
             case "scale.messages-per-instance", "scale.requests-per-instance", "scale.work-per-instance" -> Quantity.COUNT;
-            case MEMORY -> Quantity.SIZE;
-            default -> key.endsWith("timeout") ? Quantity.DURATION : null;
+            case GatewayConf.RATE_BURST -> Quantity.COUNT;
+            case MEMORY, GatewayConf.MAX_BODY_SIZE -> Quantity.SIZE;
+            default -> key.endsWith("timeout") && !key.startsWith(GatewayConf.RESPONSE_HEADERS) ? Quantity.DURATION : null;
         });
     }
 }

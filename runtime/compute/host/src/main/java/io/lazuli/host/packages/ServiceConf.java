@@ -47,7 +47,8 @@ final class ServiceConf {
     private static final String STATIC_SITE_CLASS = "io.lazuli.host.site.StaticSite";
     private static final Pattern ROLE_NAME = Pattern.compile(NAME_REGEX);
     static final Set<String> ROLE_KEYS = Stream.of(
-            WebConf.KEYS, IdentityConf.KEYS, NetworkConf.KEYS, VolumeConf.KEYS, ImageConf.KEYS, DependencyConf.KEYS, List.of(
+            WebConf.KEYS, IdentityConf.KEYS, NetworkConf.KEYS, VolumeConf.KEYS, ImageConf.KEYS, DependencyConf.KEYS,
+            GatewayConf.KEYS, List.of(
             "class", "kind", "instances", "isolation", "memory", "stop-timeout", "settings", "required-settings",
             "command", "health", "start-timeout", "heartbeat", "routes", "max-unavailable",
             "schedule", "time-zone", "retries", "overlap", "timeout",
@@ -244,7 +245,7 @@ final class ServiceConf {
                 .withMaxSteps(WorkflowConf.maxSteps(reader, kind))
                 .withHoldOnException(WorkflowConf.holdsOnException(reader, kind));
         options = options.withNetwork(NetworkConf.options(object, reader, kind, options.servesHttp(kind)));
-        options = SizingConf.added(options, reader, kind)
+        options = SizingConf.added(GatewayConf.added(options, reader, kind, program), reader, kind)
                 .withIdentity(IdentityConf.options(reader, options.servesHttp(kind), isolation));
         options = options.withImage(DependencyConf.added(
                 image.map(locked -> ImageConf.options(object, reader, kind, locked, top)).orElse(ImageOptions.NONE), reader));

@@ -71,7 +71,7 @@ final class WebConf {
     }
 
     /** Without slashes at its ends. */
-    private static String path(SettingsReader role, String key) {
+    static String path(SettingsReader role, String key) {
         if (!role.has(key)) {
             return "";
         }

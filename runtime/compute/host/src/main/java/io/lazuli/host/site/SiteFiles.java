@@ -18,7 +18,7 @@ public final class SiteFiles {
 
     /** As Linux has it. */
     private static final int MAX_LINKS = 40;
-    private static final int MAX_LINK_BYTES = 4 << 10;
+    static final int MAX_LINK_BYTES = 4 << 10;
 
     /** By path; that of a folder ends with a slash. A zip file need not list its folders. */
     private final NavigableMap<String, ZipIndex.Entry> entries = new TreeMap<>();
@@ -108,7 +108,7 @@ public final class SiteFiles {
     }
 
     /** macOS stores a letter and its accent apart, and pages have them as one character. */
-    private static List<String> names(String path) {
+    static List<String> names(String path) {
         List<String> names = new ArrayList<>(List.of(Normalizer.normalize(path, Normalizer.Form.NFC).split("/", -1)));
         names.removeIf(name -> name.isEmpty() || name.equals("."));
         return names;

@@ -3,10 +3,8 @@ package io.lazuli.host.site;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
-import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -42,13 +40,12 @@ final class ZipIndex {
     private static final int BUFFER_BYTES = 16 << 10;
 
     /** @param offset of its local header in the file */
-    record Entry(Path zip, long offset, long bytes, long compressedBytes, int crc, boolean deflated, boolean link) {
+    record Entry(ZipSource zip, long offset, long bytes, long compressedBytes, int crc, boolean deflated, boolean link) {
 
         /** At the first of its compressed bytes. The stream does not end with the last. */
         InputStream openCompressed() throws IOException {
-            InputStream in = new FileInputStream(zip.toFile());
+            InputStream in = zip.openAt(offset);
             try {
-                in.skipNBytes(offset);
                 ByteBuffer header = read(in, ZipFile.LOCHDR);
                 if (header.getInt(0) != ZipFile.LOCSIG) {
                     throw new ZipException("no entry begins at " + offset);
@@ -85,9 +82,13 @@ final class ZipIndex {
     private ZipIndex() {}
 
     static void read(Path zip, BiConsumer<String, Entry> entries) throws IOException {
-        try (InputStream in = new BufferedInputStream(new FileInputStream(zip.toFile()), BUFFER_BYTES)) {
-            Directory directory = directory(zip);
-            in.skipNBytes(directory.start());
+        read(new ZipSource.Local(zip), true, entries);
+    }
+
+    /** @param ofSite whether the caller keeps all entries, so that the limits of a site apply */
+    static void read(ZipSource zip, boolean ofSite, BiConsumer<String, Entry> entries) throws IOException {
+        Directory directory = directory(zip);
+        try (InputStream in = new BufferedInputStream(zip.openAt(directory.start()), BUFFER_BYTES)) {
             long leftBytes = directory.bytes();
             long namesBytes = 0;
             for (int count = 1; leftBytes > 0; count++) {
@@ -97,7 +98,7 @@ final class ZipIndex {
                 }
                 byte[] name = read(in, unsignedShort(header, ZipFile.CENNAM)).array();
                 namesBytes += name.length;
-                if (count > MAX_ENTRIES || namesBytes > MAX_ALL_NAMES_BYTES || name.length > MAX_NAME_BYTES) {
+                if (ofSite && (count > MAX_ENTRIES || namesBytes > MAX_ALL_NAMES_BYTES || name.length > MAX_NAME_BYTES)) {
                     throw new ZipException("the package of a site has at most " + MAX_ENTRIES + " entries, with paths of "
                             + MAX_NAME_BYTES + " bytes each and " + (MAX_ALL_NAMES_BYTES >> 20) + " MiB together");
                 }
@@ -110,7 +111,7 @@ final class ZipIndex {
         }
     }
 
-    private static Entry entry(Path zip, ByteBuffer header, ByteBuffer extra, long shift) throws IOException {
+    private static Entry entry(ZipSource zip, ByteBuffer header, ByteBuffer extra, long shift) throws IOException {
         ByteBuffer large = zip64Field(extra);
         long bytes = number(header, ZipFile.CENLEN, large);
         long compressedBytes = number(header, ZipFile.CENSIZ, large);
@@ -137,13 +138,11 @@ final class ZipIndex {
         return number;
     }
 
-    private static Directory directory(Path zip) throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(zip.toFile(), "r")) {
-            int tailBytes = (int) Math.min(file.length(), ZIP64_END_AND_LOCATOR_BYTES + ZipFile.ENDHDR + MAX_COMMENT_BYTES);
-            ByteBuffer tail = ByteBuffer.allocate(tailBytes).order(ByteOrder.LITTLE_ENDIAN);
-            long tailStart = file.length() - tailBytes;
-            file.seek(tailStart);
-            file.readFully(tail.array());
+    private static Directory directory(ZipSource zip) throws IOException {
+        int tailBytes = (int) Math.min(zip.lengthBytes(), ZIP64_END_AND_LOCATOR_BYTES + ZipFile.ENDHDR + MAX_COMMENT_BYTES);
+        long tailStart = zip.lengthBytes() - tailBytes;
+        try (InputStream in = zip.openAt(tailStart)) {
+            ByteBuffer tail = read(in, tailBytes);
             for (int end = tailBytes - ZipFile.ENDHDR; end >= 0; end--) {
                 if (tail.getInt(end) == ZipFile.ENDSIG) {
                     int end64 = end - ZIP64_END_AND_LOCATOR_BYTES;

@@ -1,0 +1,148 @@
+package io.lazuli.gateway;
+
+import io.lazuli.gateway.http.Page;
+import io.lazuli.host.PageContent;
+import io.lazuli.host.PageFile;
+import io.lazuli.host.WebRoleInfo;
+import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.pacing.Backoff;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * The deployments' own pages for errors and maintenance. It reads each into memory when the catalog names it, so that no request
+ * waits for the storage. Until then a role keeps its former page, or has the gateway's. Thread-safe.
+ */
+final class CustomPages implements AutoCloseable {
+
+    static final long MAX_TOTAL_BYTES = 64 << 20;
+
+    private static final Logger LOG = LoggerFactory.getLogger(CustomPages.class);
+    private static final int MAX_READERS = 2;
+    private static final Backoff BACKOFF = Backoff.linear(250, 30_000);
+
+    private record Slot(String deployment, String role, boolean staged, boolean maintenance) {
+
+        Slot(WebRoleInfo role, boolean maintenance) {
+            this(role.deployment(), role.role(), role.staged(), maintenance);
+        }
+    }
+
+    /** It has no thread until a page is named, and one task for each pending file. */
+    private final ScheduledExecutorService readers =
+            Executors.newScheduledThreadPool(MAX_READERS, Thread.ofVirtual().name("gateway-pages-", 1).factory());
+    /** Event loops read it without the lock, which guards the other collections. */
+    private final Map<Slot, PageContent> shown = new ConcurrentHashMap<>();
+    private final Map<Slot, PageFile> wanted = new HashMap<>();
+    private final Map<PageFile, PageContent> loaded = new HashMap<>();
+    private final Set<PageFile> pending = new HashSet<>();
+    private volatile Function<PageFile, CompletionStage<PageContent>> source =
+            file -> CompletableFuture.failedStage(new IllegalStateException("the gateway has no packages"));
+
+    void readFrom(Function<PageFile, CompletionStage<PageContent>> packages) {
+        source = packages;
+    }
+
+    /** Returns the role's page with the status and headers of {@code own}, or {@code own} if it has none. */
+    Page error(WebRoleInfo role, Page own) {
+        return replace(new Slot(role, false), own);
+    }
+
+    /** As {@link #error}, with the page for maintenance. */
+    Page maintenance(WebRoleInfo role, Page own) {
+        return replace(new Slot(role, true), own);
+    }
+
+    private Page replace(Slot slot, Page own) {
+        PageContent content = shown.get(slot);
+        return content == null ? own : own.withContent(content);
+    }
+
+    synchronized void update(List<WebRoleInfo> roles) {
+        wanted.clear();
+        for (WebRoleInfo role : roles) {
+            want(new Slot(role, false), role.policy().errorPage());
+            want(new Slot(role, true), role.policy().maintenancePage());
+        }
+        loaded.keySet().retainAll(Set.copyOf(wanted.values()));
+        shown.keySet().retainAll(wanted.keySet());
+        showLoaded();
+    }
+
+    private void want(Slot slot, PageFile file) {
+        if (file.isSet()) {
+            wanted.put(slot, file);
+            if (!loaded.containsKey(file) && pending.add(file)) {
+                schedule(file, 0);
+            }
+        }
+    }
+
+    private void showLoaded() {
+        wanted.forEach((slot, file) -> shown.compute(slot, (same, former) -> loaded.getOrDefault(file, former)));
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // The task handles its failures.
+    private synchronized void schedule(PageFile file, int failures) {
+        if (wanted.containsValue(file) && !readers.isShutdown()) {
+            readers.schedule(() -> load(file, failures), BACKOFF.delayMillis(failures), TimeUnit.MILLISECONDS);
+        } else {
+            pending.remove(file);
+        }
+    }
+
+    private void load(PageFile file, int failures) {
+        try {
+            requireCapacity();
+            add(file, source.apply(file).toCompletableFuture().get());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | RuntimeException e) {
+            LOG.atLevel(failures == 0 ? Level.WARN : Level.DEBUG).log("The gateway keeps trying to load the page {} of package "
+                    + "{}: {}", file.path(), file.packageDigest(), Failures.cause(e).getMessage());
+            schedule(file, failures + 1);
+        }
+    }
+
+    /** At the limit, the former pages are dropped first. */
+    private synchronized void requireCapacity() {
+        if (sizeBytes(shown.values()) >= MAX_TOTAL_BYTES) {
+            shown.values().retainAll(Set.copyOf(loaded.values()));
+        }
+        if (sizeBytes(loaded.values()) >= MAX_TOTAL_BYTES) {
+            throw new IllegalStateException("the pages of all roles take " + (MAX_TOTAL_BYTES >> 20) + " MiB; make some smaller");
+        }
+    }
+
+    private static long sizeBytes(Collection<PageContent> pages) {
+        return pages.stream().distinct().mapToLong(page -> page.bytes().length).sum();
+    }
+
+    private synchronized void add(PageFile file, PageContent content) {
+        pending.remove(file);
+        if (wanted.containsValue(file)) {
+            loaded.put(file, content);
+            showLoaded();
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        readers.shutdownNow();
+    }
+}

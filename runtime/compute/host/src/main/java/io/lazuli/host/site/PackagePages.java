@@ -1,0 +1,83 @@
+package io.lazuli.host.site;
+
+import io.lazuli.host.PageContent;
+import io.lazuli.host.PageFile;
+import io.lazuli.host.packages.InvalidPackageException;
+import io.lazuli.packing.PageKeys;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Reads the pages that gateways show from a package. It reads only the list of entries and the page, and blocks. */
+public final class PackagePages {
+
+    /** Each link costs another pass over the list of entries. */
+    private static final int MAX_LINKS = 4;
+
+    private PackagePages() {}
+
+    /** @throws InvalidPackageException if the page is missing or too large */
+    public static PageContent read(ZipSource zip, PageFile page) throws IOException, InvalidPackageException {
+        ZipIndex.Entry entry = find(zip, List.of(normalized(page.folder() + "/" + page.path()), normalized(page.path())), 0)
+                .orElseThrow(() -> invalid(page, "is no file of the package; correct the path, or see whether an ignore file"
+                        + " leaves it out. An image's own files do not count, so name the page in a service.conf beside it"));
+        if (entry.bytes() > PageKeys.MAX_PAGE_BYTES) {
+            throw invalid(page, "has " + entry.bytes() + " bytes; make it at most " + (PageKeys.MAX_PAGE_BYTES >> 10) + " KiB");
+        }
+        byte[] bytes = entry.head(PageKeys.MAX_PAGE_BYTES);
+        String named = MediaTypes.of(page.path());
+        String type = named.equals(MediaTypes.UNKNOWN) ? MediaTypes.HTML : named;
+        return new PageContent(type.startsWith("text/") ? MediaTypes.withCharset(type, bytes) : type, bytes);
+    }
+
+    /** Returns the file at the first of the paths that has one. */
+    private static Optional<ZipIndex.Entry> find(ZipSource zip, List<String> paths, int linksFollowed) throws IOException {
+        Map<String, ZipIndex.Entry> onPaths = new TreeMap<>();
+        ZipIndex.read(zip, false, (written, entry) -> {
+            String name = normalized(written);
+            if (!written.endsWith("/") && paths.stream().anyMatch(path -> leadsTo(name, entry, path))) {
+                onPaths.put(name, entry);
+            }
+        });
+        for (String path : paths) {
+            Optional<String> name = onPaths.keySet().stream().filter(one -> leadsTo(one, onPaths.get(one), path)).findFirst();
+            Optional<ZipIndex.Entry> found = name.map(onPaths::get);
+            if (found.isPresent() && found.get().link()) {
+                String target = new String(found.get().head(SiteFiles.MAX_LINK_BYTES), StandardCharsets.UTF_8);
+                String next = normalized(name.get() + "/../" + target + path.substring(name.get().length()));
+                found = linksFollowed == MAX_LINKS || target.startsWith("/") ? Optional.empty()
+                        : find(zip, List.of(next), linksFollowed + 1);
+            }
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean leadsTo(String name, ZipIndex.Entry entry, String path) {
+        return path.equals(name) || (entry.link() && path.startsWith(name + "/"));
+    }
+
+    /** A path that leads out of the package keeps its dots, which no entry has. */
+    private static String normalized(String path) {
+        List<String> reached = new ArrayList<>();
+        for (String name : SiteFiles.names(path)) {
+            if (name.equals("..") && !reached.isEmpty() && !reached.getLast().equals("..")) {
+                reached.removeLast();
+            } else {
+                reached.add(name);
+            }
+        }
+        return String.join("/", reached);
+    }
+
+    private static InvalidPackageException invalid(PageFile page, String problem) {
+        return new InvalidPackageException(InvalidPackageException.Code.INVALID_SERVICE_CONF,
+                "the " + PageKeys.ERROR + " or " + PageKeys.MAINTENANCE + " '" + page.path() + "' " + problem);
+    }
+}
