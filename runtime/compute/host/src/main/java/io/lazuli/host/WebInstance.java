@@ -53,7 +53,7 @@ public record WebInstance(
         this(spec.key(), host, port, state, lastError, spec.roleGeneration(), spec.options().web().cookieAffinity(),
                 spec.options().web().rawTarget(), spec.isolation() != Isolation.PROCESS, spec.options().web().servesSite(),
                 spec.signIn(), Exposure.of(spec.tenancy(), spec.kind(), spec.options()), RelayAccess.NONE,
-                spec.options().web().protocol(), spec.stopTimeoutMillis());
+                spec.options().web().protocol(), DrainTimes.atGatewayMillis(spec));
     }
 
     public WebInstance(InstanceKey key, String host, int port, InstanceState state, String lastError, long roleGeneration) {

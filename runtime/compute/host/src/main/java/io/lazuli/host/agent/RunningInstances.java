@@ -1,6 +1,7 @@
 package io.lazuli.host.agent;
 
 import io.lazuli.host.CopyId;
+import io.lazuli.host.DrainTimes;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
@@ -23,9 +24,6 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /** Starts and stops the copies of instances on a node, and tracks their supervisors. Part of a {@link NodeAgent}. */
 final class RunningInstances {
-
-    /** Gateways need a moment to hear of a stop, however short the role's stop timeout is. */
-    private static final long MIN_DRAIN_MILLIS = 2_000;
 
     record InstanceHeard(RoleInstance.Event event) implements LocalCommand {}
 
@@ -94,7 +92,7 @@ final class RunningInstances {
         if (instance.status().port() == 0) {
             instance.instance().tell(new RoleInstance.Stop());
         } else {
-            Duration timeout = Duration.ofMillis(Math.max(MIN_DRAIN_MILLIS, instance.spec().stopTimeoutMillis()));
+            Duration timeout = Duration.ofMillis(DrainTimes.atNodeMillis(instance.spec()));
             publisher.tell(new WebPublisher.Drain(copy.key(), instance.status().port(), timeout, instance.instance()));
             onChange.run();
         }

@@ -2,6 +2,7 @@ package io.lazuli.host.instance;
 
 import io.lazuli.host.HealthStatuses;
 import io.lazuli.host.RoleOptions;
+import io.lazuli.host.WebOptions;
 import io.lazuli.host.instance.HealthProbe.Result;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -44,6 +45,7 @@ final class HealthCheck {
     }
 
     private final String path;
+    private final WebOptions web;
     private final HealthStatuses statuses;
     private final long timeoutMillis;
     private final Supplier<List<String>> names;
@@ -52,12 +54,17 @@ final class HealthCheck {
     HealthCheck(RoleOptions options, long timeoutMillis, Supplier<List<String>> names) {
         String own = options.web().healthStatuses();
         this.path = options.healthPath();
+        this.web = options.web();
         this.statuses = own.isEmpty() ? DEFAULT_STATUSES : HealthStatuses.parse(own);
         this.timeoutMillis = timeoutMillis;
         this.names = names;
     }
 
-    /** Empty to ask only whether the port accepts. */
+    WebOptions web() {
+        return web;
+    }
+
+    /** Empty for the default check of the role's protocol. */
     String path() {
         return path;
     }
@@ -87,7 +94,7 @@ final class HealthCheck {
                 }
             } catch (IOException e) {
                 kept = e instanceof SocketTimeoutException ? request : kept;
-                return failed(request, e);
+                return failed("GET " + path + request.text(), e);
             }
             String problem = "GET " + path + request.text() + " " + answer.text();
             if (passes(answer) || answer.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
@@ -106,8 +113,7 @@ final class HealthCheck {
         return Result.failed(refusal + (further.isEmpty() ? "" : "; also tried: " + hosts(further)));
     }
 
-    Result failed(Request request, IOException cause) {
-        String asked = path.isEmpty() ? "connecting" : "GET " + path + request.text();
+    Result failed(String asked, IOException cause) {
         return cause instanceof SocketTimeoutException
                 ? new Result(asked + " got no answer within " + RunHealth.text(timeoutMillis) + " ('health-timeout')", true)
                 : Result.failed(asked + " failed: " + cause.getMessage());

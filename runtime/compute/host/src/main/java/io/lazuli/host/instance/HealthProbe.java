@@ -7,6 +7,7 @@ import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
@@ -44,6 +45,13 @@ final class HealthProbe {
         Socket connect(int port, int timeoutMillis) throws IOException;
     }
 
+    private interface Conversation<T> {
+        T run(InputStream in, OutputStream out) throws IOException;
+    }
+
+    /** The length and type of the SETTINGS frame with which an HTTP/2 server begins. */
+    private static final Pattern HTTP2_START = Pattern.compile("\\x00\\x00.\\x04", Pattern.DOTALL);
+    private static final int HTTP2_START_BYTES = 4;
     private static final int MAX_LINE_BYTES = 8 << 10;
     private static final int MAX_REST_BYTES = 1 << 20;
     private static final long MAX_REST_MILLIS = 100;
@@ -110,38 +118,84 @@ final class HealthProbe {
     }
 
     private static Result checkNow(Connector instance, String host, int port, HealthCheck check) {
+        String address = (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
         if (!check.path().isEmpty()) {
-            return check.run(request -> ask(instance, host, port, check, request));
+            return check.run(request -> ask(instance, address, port, check, request));
         }
+        return switch (check.web().protocol()) {
+            case HTTP1 -> checkAccepts(instance, port, check);
+            case HTTP2 -> checkHandshake(instance, port, check);
+            case GRPC -> checkGrpc(instance, address, port, check);
+        };
+    }
+
+    private static Result checkAccepts(Connector instance, int port, HealthCheck check) {
         try {
             instance.connect(port, (int) check.timeoutMillis()).close();
             return Result.PASSED;
         } catch (IOException e) {
-            return check.failed(HealthCheck.Request.BY_ADDRESS, e);
+            return check.failed("connecting", e);
+        }
+    }
+
+    private static Result checkHandshake(Connector instance, int port, HealthCheck check) {
+        try {
+            return converse(instance, port, check, (in, out) -> {
+                Http2Probe.handshake(in, out);
+                return Result.PASSED;
+            });
+        } catch (IOException e) {
+            return check.failed("connecting by HTTP/2", e);
+        }
+    }
+
+    private static Result checkGrpc(Connector instance, String address, int port, HealthCheck check) {
+        GrpcHealth health = new GrpcHealth(check.web().healthService());
+        try {
+            return health.judge(converse(
+                    instance, port, check, (in, out) -> Http2Probe.post(in, out, GrpcHealth.head(address), health.body())));
+        } catch (IOException e) {
+            return check.failed(health.text(), e);
         }
     }
 
     private static HealthCheck.Answer ask(
-            Connector instance, String host, int port, HealthCheck check, HealthCheck.Request request) throws IOException {
-        String authority = !request.host().isEmpty() ? request.host()
-                : (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
+            Connector instance, String address, int port, HealthCheck check, HealthCheck.Request request) throws IOException {
+        String authority = request.host().isEmpty() ? address : request.host();
+        try {
+            return converse(instance, port, check, (in, out) -> check.web().protocol().isHttp2()
+                    ? Http2Probe.get(in, out, authority, check.path(), request.https())
+                    : get(in, out, authority, check.path(), request.https()));
+        } catch (EOFException e) {
+            return new HealthCheck.Answer(HealthCheck.Answer.CLOSED, false);
+        }
+    }
+
+    private static <T> T converse(Connector instance, int port, HealthCheck check, Conversation<T> conversation)
+            throws IOException {
         long begunNanos = System.nanoTime();
         try (Socket socket = instance.connect(port, (int) check.timeoutMillis())) {
             TimedInput timed =
                     new TimedInput(socket, check.timeoutMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos));
-            socket.getOutputStream().write(("GET " + check.path() + " HTTP/1.1\r\nHost: " + authority
-                    + (request.https() ? "\r\nX-Forwarded-Proto: https\r\nForwarded: proto=https" : "")
-                    + "\r\nUser-Agent: lazuli-health\r\nAccept: */*\r\nConnection: close\r\n\r\n")
-                    .getBytes(StandardCharsets.UTF_8));
-            InputStream in = new BufferedInputStream(timed);
-            int status = status(in);
-            boolean redirect = status >= HttpURLConnection.HTTP_MULT_CHOICE && status < HttpURLConnection.HTTP_BAD_REQUEST;
-            HealthCheck.Answer answer = new HealthCheck.Answer(status, redirect && leadsToHttps(in));
+            T result = conversation.run(new BufferedInputStream(timed), socket.getOutputStream());
             skipRest(socket);
-            return answer;
-        } catch (EOFException e) {
-            return new HealthCheck.Answer(HealthCheck.Answer.CLOSED, false);
+            return result;
         }
+    }
+
+    private static HealthCheck.Answer get(InputStream in, OutputStream out, String authority, String path, boolean https)
+            throws IOException {
+        out.write(("GET " + path + " HTTP/1.1\r\nHost: " + authority
+                + (https ? "\r\nX-Forwarded-Proto: https\r\nForwarded: proto=https" : "")
+                + "\r\nUser-Agent: lazuli-health\r\nAccept: */*\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+        in.mark(HTTP2_START_BYTES);
+        if (HTTP2_START.matcher(new String(in.readNBytes(HTTP2_START_BYTES), StandardCharsets.ISO_8859_1)).matches()) {
+            throw new ProtocolException("the server speaks HTTP/2, so the role needs 'protocol = http2' or 'protocol = grpc'");
+        }
+        in.reset();
+        int status = status(in);
+        boolean redirect = status >= HttpURLConnection.HTTP_MULT_CHOICE && status < HttpURLConnection.HTTP_BAD_REQUEST;
+        return new HealthCheck.Answer(status, redirect && leadsToHttps(in));
     }
 
     /** Of the final answer; interim ones such as 103 are skipped. */
