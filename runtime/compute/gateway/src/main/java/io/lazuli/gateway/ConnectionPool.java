@@ -6,10 +6,10 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Keeps the unused connections of one event loop to instances. */
+/** Keeps the unused HTTP/1 connections of one event loop to instances. */
 final class ConnectionPool {
 
-    private static final int MAX_IDLE_PER_UPSTREAM = 64;
+    private static final int MAX_IDLE_PER_UPSTREAM = 256;
 
     /** The most recently used is last and is taken first, so that spare connections expire. */
     private final Map<Upstream, Deque<UpstreamConnection>> idle = new HashMap<>();

@@ -480,7 +480,8 @@ final class Exchange implements RequestForwarder.Listener {
     }
 
     /** Ends the request with an error of the gateway, on the deployment's own page if it has one. */
-    void fail(Page page) {
+    @Override
+    public void fail(Page page) {
         answerWith(shared.customPages.error(role.info(), page));
     }
 

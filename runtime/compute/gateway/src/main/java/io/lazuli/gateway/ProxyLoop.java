@@ -49,6 +49,7 @@ final class ProxyLoop {
     final InstanceDialer dialer;
     final DialQueue<Upstream> portDials = new DialQueue<>();
     final ConnectionPool pool = new ConnectionPool();
+    final SessionPool sessionPool = new SessionPool(this);
     final MessageEncoder encoder = new MessageEncoder();
     final ShortcutCommands shortcutCommands = new ShortcutCommands();
     final PrincipalHeaders principalHeaders = new PrincipalHeaders();
@@ -164,7 +165,7 @@ final class ProxyLoop {
 
     /** A gateway without connections does not wake up. */
     private void setTimer() {
-        if (!timerSet && !(clients.isEmpty() && pool.isEmpty() && portConnections.isEmpty())) {
+        if (!timerSet && !(clients.isEmpty() && pool.isEmpty() && sessionPool.isEmpty() && portConnections.isEmpty())) {
             timerSet = true;
             eventLoop.schedule(() -> {
                 timerSet = false;
@@ -177,6 +178,7 @@ final class ProxyLoop {
     private void review() {
         long nowNanos = nowNanos();
         pool.closeExpired(nowNanos);
+        sessionPool.review(nowNanos);
         List<BufferedConnection> buffered = new ArrayList<>();
         for (HttpConnection client : new ArrayList<>(clients)) {
             review(client, nowNanos);

@@ -1,6 +1,7 @@
 package io.lazuli.gateway;
 
 import io.lazuli.gateway.http.ForwardedHeaders;
+import io.lazuli.gateway.http.Page;
 import io.lazuli.gateway.http.RequestHead;
 import io.lazuli.gateway.routing.Affinity;
 import io.lazuli.gateway.routing.Attempts;
@@ -9,10 +10,11 @@ import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.gateway.routing.Upstream;
 import io.lazuli.host.WebInstance;
 import io.netty.buffer.ByteBuf;
-import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http2.Http2Error;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The upstream side of one request. It owns the chosen instance and the connection to it, moves bytes both ways with back
@@ -45,7 +47,12 @@ final class RequestForwarder {
 
         /** The same after an RST_STREAM of HTTP/2. */
         void streamReset(long errorCode);
+
+        void fail(Page page);
     }
+
+    /** A refusal comes within a round trip, so a long upload that cannot be repeated drops its copy after this time. */
+    private static final long REFUSAL_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final ProxyLoop loop;
     private final Downstream client;
@@ -56,12 +63,17 @@ final class RequestForwarder {
     private final AnswerRelay answer;
     private final long startNanos;
     private final Listener listener;
-    /** Null if the role has none. */
-    private final Affinity affinity;
+    private final boolean https;
     private final Attempts attempts = new Attempts();
+    /** Null if the role has none. */
+    private Affinity affinity;
+    private boolean onRoutedSide;
     /** Both are set during an attempt. */
     private Upstream upstream;
-    private UpstreamConnection connection;
+    private UpstreamTransport transport;
+    /** Whether an instance may be processing a request that must not be sent again. */
+    private boolean committed;
+    private long sentAtNanos;
     private boolean connectionWasKept;
     private boolean askedOtherVersion;
     private boolean answerWasPaused;
@@ -77,12 +89,20 @@ final class RequestForwarder {
         this.answer = answer;
         this.startNanos = startNanos;
         this.listener = listener;
-        affinity = match.role().cookieName().isEmpty() ? null
-                : new Affinity(match.role(), request.headers(), https, ThreadLocalRandom.current()::nextInt);
+        this.https = https;
+        readAffinity(match.role());
+    }
+
+    private void readAffinity(ServedRole role) {
+        if (affinity == null && !role.cookieName().isEmpty()) {
+            affinity = new Affinity(role, request.headers(), https, ThreadLocalRandom.current()::nextInt);
+        }
     }
 
     /** Chooses the instance of the next attempt. Returns false if none is to be tried now. */
     boolean acquire(ServedRole role, long nowNanos) {
+        readAffinity(role);
+        onRoutedSide = role.info().staged() == match.role().info().staged();
         upstream = attempts.acquire(role, affinity, nowNanos);
         return upstream != null;
     }
@@ -94,7 +114,7 @@ final class RequestForwarder {
 
     /** Whether another instance may get the request, although this one may have it. */
     boolean mayRepeat() {
-        return !replay.discarded();
+        return !committed && !replay.discarded();
     }
 
     /** The instance of the current attempt. */
@@ -104,28 +124,49 @@ final class RequestForwarder {
 
     /** With a pooled connection, this calls {@link Listener#connected} before it returns. */
     void connect(long nowNanos) {
-        // Kept connections may have died together with the one that failed.
-        connection = attempts.sends() == 0 ? loop.pool.take(upstream, nowNanos) : null;
-        connectionWasKept = connection != null;
+        connectionWasKept = upstream.listed().protocol().isHttp2() && !request.webSocket() ? takeStream(nowNanos)
+                : takeConnection(nowNanos);
         if (connectionWasKept) {
             listener.connected();
-            return;
         }
-        UpstreamConnection created = new UpstreamConnection();
-        connection = created;
+    }
+
+    /** This and the next method return whether the request can be sent at once. */
+    private boolean takeStream(long nowNanos) {
+        UpstreamSession session = loop.sessionPool.sessionTo(upstream, nowNanos);
+        transport = session.newStream(this);
+        return session.isOpen();
+    }
+
+    private boolean takeConnection(long nowNanos) {
+        // Kept connections may have died together with the one that failed.
+        UpstreamConnection kept = attempts.sends() == 0 ? loop.pool.take(upstream, nowNanos) : null;
+        if (kept != null) {
+            transport = kept;
+            kept.serve(this);
+            return true;
+        }
+        UpstreamConnection created = new UpstreamConnection(loop.encoder);
+        transport = created;
         loop.dialer.connect(upstream.listed(), upstream.id().port(), created::attach, () -> connectEnded(created));
+        return false;
     }
 
     private void connectEnded(UpstreamConnection created) {
-        if (connection != created) {
+        if (transport != created) {
             return;
         }
         if (created.isActive()) {
-            listener.connected();
-            listener.flushRequest();
+            created.serve(this);
+            connectSucceeded();
         } else {
             tryAnother();
         }
+    }
+
+    void connectSucceeded() {
+        listener.connected();
+        listener.flushRequest();
     }
 
     /**
@@ -138,19 +179,19 @@ final class RequestForwarder {
         String strippedPrefix = match.strippedPrefix();
         attempts.sent();
         client.progressed();
-        connection.serve(this, request);
+        sentAtNanos = nowNanos;
+        committed = !request.idempotent() || entities || attempts.sends() == Attempts.MAX_SENDS;
         expectation.sendingTo(instance, entities, bodyBegun, nowNanos);
         if (instance.handler()) {
             ForwardedHeaders.addForHandler(request, instance, strippedPrefix, match.routePrefix());
         }
-        loop.encoder.requestHead(connection.channel(), request, request.target().forInstance(strippedPrefix, instance),
-                principalLines);
+        transport.writeHead(request, request.target().forInstance(strippedPrefix, instance), principalLines);
         if (request.bodyBytes() != 0) {
             client.resumeBody();
             forward(replay.content(), client.requestComplete());
         }
-        if (!request.idempotent() || entities || request.bodyBytes() > loop.limits.replayBodyBytes()
-                || attempts.sends() == Attempts.MAX_SENDS) {
+        // Only HTTP/2 can tell that an instance has not processed a request.
+        if ((committed && transport instanceof UpstreamConnection) || request.bodyBytes() > loop.limits.replayBodyBytes()) {
             replay.discard();
         }
     }
@@ -160,22 +201,25 @@ final class RequestForwarder {
         if (answer.tunnel()) {
             answer.received(content.readableBytes());
         }
-        loop.encoder.body(connection.channel(), content, request.chunked());
-        if (last && request.chunked()) {
-            loop.encoder.lastChunk(connection.channel(), EmptyHttpHeaders.INSTANCE);
+        transport.writeData(content);
+        if (last) {
+            transport.endBody(client.requestTrailers());
+        }
+        if (committed && !replay.discarded() && loop.nowNanos() - sentAtNanos >= REFUSAL_WAIT_NANOS) {
+            replay.discard();
         }
         replay.discardIfOverLimit();
-        if (!last && connection.congested()) {
+        if (!last && transport.congested()) {
             client.pauseBody();
         }
     }
 
     void flushRequest() {
-        connection.channel().flush();
+        transport.flush();
     }
 
     long backlogBytes() {
-        return connection.backlogBytes();
+        return transport.backlogBytes();
     }
 
     void upstreamDrained() {
@@ -193,20 +237,27 @@ final class RequestForwarder {
         }
         switch (answer.pass(message)) {
             case MORE -> {
-                if (client.congested()) {
+                // A write to the client may have ended the request.
+                if (client.congested() && transport != null) {
                     answerWasPaused = true;
-                    connection.reading(false);
+                    transport.pause();
                 }
             }
             case COMPLETE -> {
-                long nowNanos = loop.nowNanos();
-                // After a pause the instance may have finished long ago, and its idle time runs since then.
-                long idleSinceNanos = answerWasPaused ? startNanos : nowNanos;
-                loop.pool.keep(upstream, connection, idleSinceNanos + answer.upstreamIdleNanos(), nowNanos);
-                connection = null;
+                keepConnection();
                 listener.answerCompleted();
             }
-            case INVALID -> listener.instanceFailed("sent no valid HTTP answer");
+            case INVALID -> instanceFailed("sent no valid HTTP answer");
+        }
+    }
+
+    private void keepConnection() {
+        if (transport instanceof UpstreamConnection connection) {
+            long nowNanos = loop.nowNanos();
+            // After a pause the instance may have finished long ago, and its idle time runs since then.
+            long idleSinceNanos = answerWasPaused ? startNanos : nowNanos;
+            loop.pool.keep(upstream, connection, idleSinceNanos + answer.upstreamIdleNanos(), nowNanos);
+            transport = null;
         }
     }
 
@@ -224,7 +275,7 @@ final class RequestForwarder {
 
     /** While a static site is updated, a page of one version names files that only the instances of that version have. */
     private boolean askOtherVersion() {
-        if (!upstream.listed().site() || askedOtherVersion || replay.discarded()
+        if (!upstream.listed().site() || askedOtherVersion || !onRoutedSide || !mayRepeat()
                 || !attempts.turnToOtherVersion(loop.shared.table.role(match.role().info()), upstream, loop.nowNanos())) {
             return false;
         }
@@ -239,13 +290,13 @@ final class RequestForwarder {
     }
 
     void resumeAnswer() {
-        connection.reading(true);
+        transport.resume();
     }
 
     void upstreamEnded() {
         if (answer.tunnel()) {
             listener.endStream();
-        } else if (!replay.discarded() && client.isActive()) {
+        } else if (mayRepeat() && client.isActive() && (connectionWasKept || !isWebSocketToHttp2())) {
             // An instance may have closed a kept connection as idle. That is no reason for a browser to lose its session.
             if (affinity != null && connectionWasKept) {
                 tryAgain();
@@ -253,8 +304,32 @@ final class RequestForwarder {
                 tryAnother();
             }
         } else {
-            listener.instanceFailed("closed the connection without an answer");
+            instanceFailed("closed the connection without an answer");
         }
+    }
+
+    void streamReset(long errorCode) {
+        boolean refused = errorCode == Http2Error.REFUSED_STREAM.code();
+        if (refused && !replay.discarded() && attempts.refused(upstream, loop.nowNanos())) {
+            committed = false;
+            tryAgain();
+        } else if (!refused && mayRepeat()) {
+            tryAnother();
+        } else {
+            listener.streamReset(errorCode);
+        }
+    }
+
+    void instanceFailed(String reason) {
+        listener.instanceFailed(isWebSocketToHttp2() ? reason + ". For WebSockets it must also speak HTTP/1.1" : reason);
+    }
+
+    private boolean isWebSocketToHttp2() {
+        return request.webSocket() && upstream.listed().protocol().isHttp2();
+    }
+
+    void reject(Page page) {
+        listener.fail(page);
     }
 
     void tryAnother() {
@@ -262,20 +337,22 @@ final class RequestForwarder {
         tryAgain();
     }
 
-    private void tryAgain() {
+    void tryAgain() {
         leaveUpstream();
         listener.attemptAbandoned();
     }
 
     /** Lets the instance read the last bytes of a client that has left. */
     void closeTunnel() {
-        connection.closeWhenFlushed(loop.times.streamGraceNanos());
-        connection = null;
+        if (transport instanceof UpstreamConnection connection) {
+            connection.closeWhenFlushed(loop.times.streamGraceNanos());
+            transport = null;
+        }
     }
 
     void leaveUpstream() {
-        UpstreamConnection open = connection;
-        connection = null;
+        UpstreamTransport open = transport;
+        transport = null;
         if (open != null) {
             open.close();
         }

@@ -1,22 +1,31 @@
 package io.lazuli.gateway;
 
 import io.lazuli.gateway.http.AnswerDecoder;
+import io.lazuli.gateway.http.MessageEncoder;
 import io.lazuli.gateway.http.RequestHead;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.handler.codec.http.HttpHeaders;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A connection to an instance. It serves one request, or waits in the pool. */
-final class UpstreamConnection extends Connection {
+/** An HTTP/1 connection to an instance. It serves one request, or waits in the pool. */
+final class UpstreamConnection extends Connection implements UpstreamTransport {
 
     private final AnswerDecoder decoder = new AnswerDecoder();
+    private final MessageEncoder encoder;
     private Channel channel;
     private RequestForwarder forwarder;
     private long expiresAtNanos;
+    private boolean chunked;
     private boolean closed;
+
+    UpstreamConnection(MessageEncoder encoder) {
+        this.encoder = encoder;
+    }
 
     void attach(Channel created) {
         channel = created;
@@ -35,9 +44,42 @@ final class UpstreamConnection extends Connection {
         return channel;
     }
 
-    void serve(RequestForwarder next, RequestHead request) {
+    void serve(RequestForwarder next) {
         forwarder = next;
+    }
+
+    @Override
+    public void writeHead(RequestHead request, String target, CharSequence principalLines) {
+        chunked = request.chunked();
         decoder.expectAnswerTo(request);
+        encoder.requestHead(channel, request, target, principalLines);
+    }
+
+    @Override
+    public void writeData(ByteBuf content) {
+        encoder.body(channel, content, chunked);
+    }
+
+    @Override
+    public void endBody(HttpHeaders trailers) {
+        if (chunked) {
+            encoder.lastChunk(channel, trailers);
+        }
+    }
+
+    @Override
+    public void flush() {
+        channel.flush();
+    }
+
+    @Override
+    public void pause() {
+        reading(false);
+    }
+
+    @Override
+    public void resume() {
+        reading(true);
     }
 
     void rest(long untilNanos) {
@@ -51,7 +93,8 @@ final class UpstreamConnection extends Connection {
         return nowNanos - expiresAtNanos < 0 && channel.isActive() && channel.isWritable() && decoder.bufferedBytes() == 0;
     }
 
-    void close() {
+    @Override
+    public void close() {
         forwarder = null;
         closed = true;
         if (channel != null && channel.isRegistered()) {

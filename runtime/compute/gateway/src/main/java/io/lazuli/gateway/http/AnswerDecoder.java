@@ -13,7 +13,7 @@ import java.util.List;
 /** Decodes the answers of an instance. After a 101 it hands bytes on as they are. */
 public final class AnswerDecoder extends HttpResponseDecoder {
 
-    private static final int MAX_HEAD_BYTES = 64 * 1024;
+    public static final int MAX_HEAD_BYTES = 64 * 1024;
 
     private boolean toHeadRequest;
 

@@ -17,6 +17,7 @@ import java.util.StringJoiner;
 /** Converts between the fields of HTTP/2 and the headers that the rest of the gateway works with. */
 public final class Http2Fields {
 
+    private static final int FIELD_OVERHEAD_BYTES = 32;
     private static final AsciiString REQUEST_ID = ForwardedHeaders.REQUEST_ID.toLowerCase();
     /** An id never repeats. The size of a compressed secret would tell a sender on the same connection if it has guessed it. */
     private static final Set<AsciiString> NEVER_INDEXED =
@@ -61,6 +62,15 @@ public final class Http2Fields {
             }
         }
         return cookies == null ? headers : headers.add(HttpHeaderNames.COOKIE, cookies.toString());
+    }
+
+    /** Returns the size that SETTINGS_MAX_HEADER_LIST_SIZE limits. */
+    public static long listBytes(Http2Headers fields) {
+        long bytes = 0;
+        for (Map.Entry<CharSequence, CharSequence> field : fields) {
+            bytes += field.getKey().length() + field.getValue().length() + FIELD_OVERHEAD_BYTES;
+        }
+        return bytes;
     }
 
     static boolean isNeverIndexed(CharSequence name) {

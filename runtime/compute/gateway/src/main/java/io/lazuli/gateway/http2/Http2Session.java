@@ -48,6 +48,10 @@ public abstract class Http2Session {
         return codec.connection();
     }
 
+    public final long maxPeerHeaderListBytes() {
+        return codec.encoder().configuration().headersConfiguration().maxHeaderListSize();
+    }
+
     /** Returns the receiver of a stream that the peer has opened. Only servers get this call. */
     protected MessageStream accept() {
         throw new IllegalStateException("a server has opened a stream");

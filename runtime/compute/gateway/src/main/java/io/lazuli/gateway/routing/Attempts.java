@@ -9,11 +9,14 @@ public final class Attempts {
 
     /** A request that crashes instances must not reach them all. Refused connections do not count. */
     public static final int MAX_SENDS = 3;
+    /** How often HTTP/2 instances may refuse a request without processing it. */
+    public static final int MAX_REFUSALS = 5;
     /** Before an instance is tried again, and before the last send: the instances of a dying process fail one by one. */
     public static final long BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final List<Upstream> failed = new ArrayList<>();
     private int sends;
+    private int refusals;
     private long backoffEndNanos;
     private boolean waiting;
     private long waitingSinceNanos;
@@ -73,6 +76,23 @@ public final class Attempts {
 
     public void failed(Upstream upstream, long nowNanos) {
         upstream.avoid(nowNanos);
+        skip(upstream, nowNanos);
+    }
+
+    /**
+     * Takes back a send that the instance has not processed, and returns whether another may follow. The first refusal says
+     * nothing against the instance, because servers renew their connections that way.
+     */
+    public boolean refused(Upstream upstream, long nowNanos) {
+        sends--;
+        refusals++;
+        if (refusals > 1) {
+            skip(upstream, nowNanos);
+        }
+        return refusals < MAX_REFUSALS;
+    }
+
+    private void skip(Upstream upstream, long nowNanos) {
         failed.add(upstream);
         backoffEndNanos = nowNanos + BACKOFF_NANOS;
     }
