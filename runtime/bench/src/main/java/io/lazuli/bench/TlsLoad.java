@@ -94,7 +94,7 @@ final class TlsLoad {
             fill(cloud);
         }
         measureRates(rounds.withWarmUp(rounds.warmUp().multipliedBy((long) plain.nodes() * clouds.size())), plain.nodes());
-        // Between nodes both engines are the same.
+        // The store has the same engine on both sides.
         clouds.get(Side.JDK).remove();
         if (plain.nodes() >= NODES_FOR_A_KILL && kills > 0) {
             measureGaps(kills, plain.nodes());
