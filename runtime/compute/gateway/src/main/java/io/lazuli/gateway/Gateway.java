@@ -188,10 +188,21 @@ public final class Gateway implements AutoCloseable {
     public void update(List<WebRoleInfo> roles, List<WebInstance> instances) {
         shared.log.keepOnly(roles.stream().map(WebRoleInfo::deployment).collect(Collectors.toSet()));
         shared.customPages.update(roles);
-        shared.table = shared.table.update(roles, instances, shared.clock.nanos());
+        shared.table = shared.table.update(roles, instances, this::isRelayed, shared.clock.nanos());
         shared.holdLimiter.keepOnly(shared.table.holding().stream().map(ServedRole::demand).collect(Collectors.toSet()));
         shared.portLimiter.keepOnly(port -> shared.table.find(port.deployment(), port.role()).isPresent());
         loops.values().forEach(ProxyLoop::reviewSoon);
+        shared.settings.relays().ifPresent(relays -> warmUpLinks(instances));
+    }
+
+    private boolean isRelayed(WebInstance instance) {
+        return shared.settings.relays().filter(relays -> !relays.own().equals(instance.host())).isPresent();
+    }
+
+    private void warmUpLinks(List<WebInstance> instances) {
+        Set<String> addresses = instances.stream().filter(instance -> instance.port() > 0 && instance.exposure().isRouted())
+                .filter(this::isRelayed).map(WebInstance::host).collect(Collectors.toSet());
+        loops.values().forEach(loop -> loop.execute(() -> loop.dialer.warmUp(addresses)));
     }
 
     /** Replaces the hosts of the cloud itself, which no wildcard route takes. */

@@ -3,9 +3,12 @@ package io.lazuli.gateway;
 import io.lazuli.host.WebInstance;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.net.listen.LoopbackPort;
+import io.lazuli.net.relay.LinkPool;
+import io.lazuli.net.relay.LinkTarget;
 import io.lazuli.net.relay.RelayCall;
 import io.lazuli.net.relay.SandboxConnector;
 import io.lazuli.net.relay.StreamEnd;
+import io.lazuli.net.tls.NodeTls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
@@ -15,10 +18,13 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Promise;
 import io.vertx.core.internal.VertxInternal;
 import java.net.InetAddress;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -40,6 +46,7 @@ final class InstanceDialer {
     private final SharedState shared;
     private final long timeoutNanos;
     private final Optional<GatewaySettings.Relays> relays;
+    private final Map<String, LinkPool> linksByRelay = new HashMap<>();
 
     InstanceDialer(VertxInternal vertx, EventLoop eventLoop, SharedState shared) {
         this.vertx = vertx;
@@ -54,7 +61,8 @@ final class InstanceDialer {
      *
      * @param port as in {@link SandboxConnector#connect}
      * @param attach adds the last handlers, if a channel could be made
-     * @param ended is run later on the loop. The attempt has succeeded if the channel is active then
+     * @param ended is run later on the loop. The attempt has succeeded if the channel is active then. No byte of the
+     *     instance is read before
      */
     void connect(WebInstance instance, int port, Consumer<Channel> attach, Runnable ended) {
         Future<?> attempt = begin(instance, port, attach);
@@ -70,12 +78,7 @@ final class InstanceDialer {
         boolean local = instance.host().equals(relays.map(GatewaySettings.Relays::own).orElse(shared.location.host()));
         boolean ownNetwork = instance.exposure().hasOwnNetwork();
         if (relays.isPresent() && !local) {
-            HostPort relay = HostPort.parse(instance.host());
-            RelayCall call = ownNetwork
-                    ? RelayCall.toSandbox(
-                            relays.get().tls(), relay, instance.key().deployment(), instance.port(), port, timeoutNanos)
-                    : new RelayCall(relays.get().tls(), relay, port, timeoutNanos);
-            return through(relay, call, attach);
+            return port == instance.port() ? overLink(instance, attach) : withHandshake(instance, port, attach);
         }
         if (instance.relay().isPresent() && !instance.relay().node().equals(shared.location.node())) {
             HostPort relay = HostPort.parse(instance.relay().address());
@@ -93,6 +96,42 @@ final class InstanceDialer {
                 attach.accept(connected.getNow());
             }
         });
+    }
+
+    /** Opens a link to each of these relays that has none. */
+    void warmUp(Set<String> addresses) {
+        linksByRelay.entrySet().removeIf(known -> known.getValue().isEmpty() && !addresses.contains(known.getKey()));
+        addresses.forEach(address -> linksTo(address).warmUp());
+    }
+
+    private LinkPool linksTo(String address) {
+        return linksByRelay.computeIfAbsent(address, first -> {
+            HostPort relay = HostPort.parse(address);
+            return new LinkPool(eventLoop, relays.orElseThrow().tls(), relay, shared.clock, timeoutNanos,
+                    attach -> dial(relay.host(), relay.port(), attach));
+        });
+    }
+
+    private Future<?> overLink(WebInstance instance, Consumer<Channel> attach) {
+        String sandbox = instance.exposure().hasOwnNetwork() ? instance.key().deployment() : "";
+        Promise<Void> ended = eventLoop.newPromise();
+        linksTo(instance.host()).connect(new LinkTarget(instance.port(), sandbox), attach).addListener(outcome -> {
+            if (outcome.getNow() == LinkPool.Outcome.DECLINED) {
+                withHandshake(instance, instance.port(), attach).addListener(done -> ended.setSuccess(null));
+            } else {
+                ended.setSuccess(null);
+            }
+        });
+        return ended;
+    }
+
+    /** For TCP ports, whose directions end one by one, and for relays that take no link. */
+    private Future<?> withHandshake(WebInstance instance, int port, Consumer<Channel> attach) {
+        NodeTls tls = relays.orElseThrow().tls();
+        HostPort relay = HostPort.parse(instance.host());
+        return through(relay, instance.exposure().hasOwnNetwork()
+                ? RelayCall.toSandbox(tls, relay, instance.key().deployment(), instance.port(), port, timeoutNanos)
+                : new RelayCall(tls, relay, port, timeoutNanos), attach);
     }
 
     private Future<?> through(HostPort relay, RelayCall call, Consumer<Channel> attach) {

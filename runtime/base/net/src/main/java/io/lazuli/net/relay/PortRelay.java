@@ -18,17 +18,22 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Promise;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
@@ -40,6 +45,8 @@ import java.util.function.IntPredicate;
  *
  * <p>For a server in a sandbox's own network the caller sends port 0, the two ports of {@link SandboxConnector#connect},
  * and the name of the deployment, padded with zeros. A relay without TLS takes only this form, followed by its key.
+ *
+ * <p>A caller may instead ask in its handshake for a {@link Link}, which carries many connections to HTTP servers in turn.
  */
 public final class PortRelay {
 
@@ -49,10 +56,13 @@ public final class PortRelay {
     static final int SANDBOX_PREAMBLE_BYTES = 128;
 
     /** Far more than all callers of a cloud open to one node; each takes two file descriptors. */
-    private static final int MAX_CONNECTIONS = 16_384;
+    static final int MAX_CONNECTIONS = 16_384;
+    /** While fewer are left, idle links are closed. */
+    private static final int MIN_FREE_CONNECTIONS = MAX_CONNECTIONS / 4;
     /** Of connections that have not shown the key yet. */
     private static final int MAX_KEY_CHECKS = 1_024;
     private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
+    private static final String NO_SERVER = "it asks for no port of a server";
 
     private final VertxInternal vertx;
     private final Acceptor acceptor;
@@ -65,19 +75,21 @@ public final class PortRelay {
     private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
     private final RefusalLog log;
     private final ChannelListener listener;
+    private final Set<IncomingLink> idleLinks = ConcurrentHashMap.newKeySet();
+    private volatile boolean stopped;
 
     /**
      * @param name of the servers, for messages, such as {@code instances}
      * @param isOfServers whether a port on loopback is one that they get
      */
     public PortRelay(String name, Vertx vertx, NodeTls tls, HostPort bound, IntPredicate isOfServers) {
-        this(name, vertx, tls, bound, isOfServers, SandboxConnector.NONE);
+        this(name, vertx, new PeerAcceptor(name, tls), "", tls.limits(), bound, isOfServers, SandboxConnector.NONE);
     }
 
-    /** Also leads into sandboxes, for which {@code vertx} must have the epoll transport. */
+    /** Also takes links, and leads into sandboxes, for which {@code vertx} must have the epoll transport. */
     public PortRelay(
             String name, Vertx vertx, NodeTls tls, HostPort bound, IntPredicate isOfServers, SandboxConnector sandboxes) {
-        this(name, vertx, new PeerAcceptor(name, tls), "", tls.limits(), bound, isOfServers, sandboxes);
+        this(name, vertx, new PeerAcceptor(name, tls, true), "", tls.limits(), bound, isOfServers, sandboxes);
     }
 
     private PortRelay(String name, Vertx vertx, Acceptor acceptor, String key, NetLimits limits, HostPort bound,
@@ -109,10 +121,78 @@ public final class PortRelay {
 
     /** Open connections go on until their servers or callers end them. */
     public CompletionStage<Void> stop() {
+        stopped = true;
+        evictIdleLinks();
         return listener.close();
     }
 
+    boolean isStopped() {
+        return stopped;
+    }
+
+    void addIdle(IncomingLink link) {
+        idleLinks.add(link);
+        evictIdleLinks();
+    }
+
+    void removeIdle(IncomingLink link) {
+        idleLinks.remove(link);
+    }
+
+    private void evictIdleLinks() {
+        if (stopped || connections.availablePermits() < MIN_FREE_CONNECTIONS) {
+            idleLinks.stream().filter(idleLinks::remove).forEach(IncomingLink::closeIfIdle);
+        }
+    }
+
+    /** The result is as that of {@link SandboxConnector#connect}. */
+    Future<Channel> reach(Channel caller, LinkTarget target) {
+        if (!isOfServers.test(target.port())) {
+            log.refused(caller.remoteAddress(), NO_SERVER);
+            return caller.eventLoop().newFailedFuture(new IOException(NO_SERVER));
+        }
+        return target.deployment().isEmpty() ? connectToLoopback(caller.eventLoop(), target.port())
+                : sandboxes.connect(caller.eventLoop(), target.deployment(), target.port(), target.port());
+    }
+
+    private Future<Channel> connectToLoopback(EventLoop loop, int port) {
+        Promise<Channel> server = loop.newPromise();
+        new Bootstrap().group(loop).channelFactory(vertx.transport().channelFactory(false)).disableResolver()
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS).option(ChannelOption.AUTO_READ, false)
+                .option(ChannelOption.SO_RCVBUF, vertx.isNativeTransportEnabled() ? StreamEnd.SOCKET_BUFFER_BYTES : null)
+                .handler(new ChannelInboundHandlerAdapter())
+                .connect(new InetSocketAddress(LoopbackPort.HOST, port)).addListener((ChannelFuture connected) -> {
+                    if (connected.isSuccess()) {
+                        server.setSuccess(connected.channel());
+                    } else {
+                        server.setFailure(connected.cause());
+                    }
+                });
+        return server;
+    }
+
+    void join(Channel caller, Channel server, boolean endsAsWhole) {
+        if (endsAsWhole) {
+            RelayedConnection both = new RelayedConnection(caller);
+            caller.pipeline().addLast(both.fromPeer());
+            server.pipeline().addLast(both.fromProgram());
+            server.config().setOption(ChannelOption.TCP_NODELAY, true);
+            if (vertx.isNativeTransportEnabled()) {
+                server.config().setOption(ChannelOption.SO_RCVBUF, StreamEnd.SOCKET_BUFFER_BYTES);
+            }
+            // A server may answer and close during an upload. The write fails then, and the answer is still read.
+            server.config().setAutoClose(false).setAutoRead(true);
+        } else {
+            StreamEnd callerEnd = new StreamEnd();
+            StreamEnd serverEnd = new StreamEnd();
+            callerEnd.attach(caller);
+            serverEnd.attach(server);
+            callerEnd.join(serverEnd);
+        }
+    }
+
     private void accept(Channel caller) {
+        evictIdleLinks();
         if (!connections.tryAcquire()) {
             log.refused(caller.remoteAddress(), MAX_CONNECTIONS + " connections are open");
             caller.close();
@@ -145,6 +225,14 @@ public final class PortRelay {
         }
 
         @Override
+        public void userEventTriggered(ChannelHandlerContext context, Object event) {
+            if (event == PeerAcceptor.LinkOffer.AGREED) {
+                timeout.cancel(false);
+                context.pipeline().replace(this, null, new IncomingLink(PortRelay.this));
+            }
+        }
+
+        @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             ByteBuf bytes = (ByteBuf) message;
             while (bytes.isReadable() && !isComplete()) {
@@ -154,7 +242,7 @@ public final class PortRelay {
             bytes.release();
             boolean inSandbox = portAt(0) == SANDBOX;
             if (early || (isComplete() && !isOfServers.test(portAt(inSandbox ? 1 : 0)))) {
-                log.refused(context.channel().remoteAddress(), "it asks for no port of a server");
+                log.refused(context.channel().remoteAddress(), NO_SERVER);
                 TlsChannels.abort(context.channel());
             } else if (isComplete() && !hasKey()) {
                 log.refused(context.channel().remoteAddress(), "it lacks the key");
@@ -163,7 +251,7 @@ public final class PortRelay {
                 keyCheck.ifPresent(HandshakeSlots.Slot::close);
                 connectToSandbox(context, portAt(1), portAt(2));
             } else if (isComplete()) {
-                connect(context, portAt(0));
+                confirm(context, connectToLoopback(context.channel().eventLoop(), portAt(0)), true);
             }
         }
 
@@ -187,10 +275,14 @@ public final class PortRelay {
         }
 
         private void connectToSandbox(ChannelHandlerContext context, int instancePort, int port) {
-            Channel caller = context.channel();
             String deployment = StandardCharsets.US_ASCII
                     .decode(preamble.duplicate().limit(SANDBOX_PREAMBLE_BYTES).position(3 * Short.BYTES)).toString();
-            Future<Channel> connected = sandboxes.connect(caller.eventLoop(), deployment.replace("\0", ""), instancePort, port);
+            confirm(context, sandboxes.connect(context.channel().eventLoop(), deployment.replace("\0", ""), instancePort, port),
+                    port == instancePort);
+        }
+
+        private void confirm(ChannelHandlerContext context, Future<Channel> connected, boolean endsAsWhole) {
+            Channel caller = context.channel();
             connected.addListener(done -> {
                 timeout.cancel(false);
                 if (!connected.isSuccess() || !connected.getNow().isActive()) {
@@ -200,48 +292,10 @@ public final class PortRelay {
                 } else {
                     context.pipeline().remove(this);
                     caller.write(caller.alloc().buffer(1).writeByte(REACHED));
-                    join(caller, connected.getNow(), port == instancePort);
+                    join(caller, connected.getNow(), endsAsWhole);
                     caller.flush();
                 }
             });
-        }
-
-        private static void join(Channel caller, Channel server, boolean http) {
-            if (http) {
-                RelayedConnection both = new RelayedConnection(caller);
-                caller.pipeline().addLast(both.fromPeer());
-                server.pipeline().addLast(both.fromProgram());
-                server.config().setOption(ChannelOption.TCP_NODELAY, true);
-                server.config().setOption(ChannelOption.SO_RCVBUF, StreamEnd.SOCKET_BUFFER_BYTES);
-                server.config().setAutoClose(false).setAutoRead(true);
-            } else {
-                StreamEnd callerEnd = new StreamEnd();
-                StreamEnd serverEnd = new StreamEnd();
-                callerEnd.attach(caller);
-                serverEnd.attach(server);
-                callerEnd.join(serverEnd);
-            }
-        }
-
-        private void connect(ChannelHandlerContext context, int port) {
-            Channel caller = context.channel();
-            RelayedConnection both = new RelayedConnection(caller);
-            new Bootstrap().group(caller.eventLoop()).channelFactory(vertx.transport().channelFactory(false)).disableResolver()
-                    .option(ChannelOption.TCP_NODELAY, true).option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-                    .option(ChannelOption.SO_RCVBUF, vertx.isNativeTransportEnabled() ? StreamEnd.SOCKET_BUFFER_BYTES : null)
-                    // A server may answer and close during an upload. The write fails then, and the answer is still read.
-                    .option(ChannelOption.AUTO_CLOSE, false).handler(both.fromProgram())
-                    .connect(new InetSocketAddress(LoopbackPort.HOST, port)).addListener((ChannelFuture connected) -> {
-                        timeout.cancel(false);
-                        if (!connected.isSuccess()) {
-                            TlsChannels.abort(caller);
-                        } else if (!caller.isActive()) {
-                            connected.channel().close();
-                        } else {
-                            context.pipeline().replace(this, null, both.fromPeer());
-                            caller.writeAndFlush(caller.alloc().buffer(1).writeByte(REACHED));
-                        }
-                    });
         }
     }
 }

@@ -100,7 +100,7 @@ public final class RelayCall extends ChannelInboundHandlerAdapter {
             context.fireChannelRead(bytes);
             return;
         }
-        if (!bytes.isReadable() || bytes.readByte() != PortRelay.REACHED || (bytes.isReadable() && !halfCloses)) {
+        if (!bytes.isReadable() || bytes.readByte() != PortRelay.REACHED) {
             bytes.release();
             TlsChannels.abort(context.channel());
             return;

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Passes bytes between a peer node and a local program, at the pace of the slower one. Both channels are on one event loop. The
  * peer learns how the program has ended: TLS's closing alert stands for a regular end, and its absence for a reset.
- * Without TLS a reset is passed on as one.
+ * Without TLS a reset is passed on as one. A link has a frame for each.
  */
 public final class RelayedConnection {
 
@@ -91,7 +91,9 @@ public final class RelayedConnection {
     private void endTowardsPeer() {
         peer.config().setAutoRead(true);
         peer.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> {
-            if (programFailed && !TlsChannels.isSecure(peer)) {
+            if (peer instanceof LinkChannel linked) {
+                linked.closeWith(programFailed ? LinkFrame.RESET : LinkFrame.END);
+            } else if (programFailed && !TlsChannels.isSecure(peer)) {
                 StreamEnd.reset(peer);
             } else if (programFailed) {
                 ((DuplexChannel) peer).shutdownOutput();

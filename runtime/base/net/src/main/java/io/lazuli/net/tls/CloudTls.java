@@ -66,7 +66,7 @@ public final class CloudTls {
         configured = clients ? settings.certificates().stream().map(this::watch).toList() : List.of();
         Stream.<WatchedFiles<?>>concat(credentials.stream(), revoked.stream()).forEach(files -> require(files, "nodes"));
         certificates = new ServerCertificates(settings.nativeEngine(), clock);
-        nodes = credentials.map(files -> new NodeTls(files.value().orElseThrow(), settings.limits()));
+        nodes = credentials.map(files -> new NodeTls(files.value().orElseThrow(), settings.limits(), settings.nativeEngine()));
         trust = Trust.PUBLIC_ROOTS.and(settings.authorities());
         settings.modes().forEach((port, mode) -> {
             // One that is left serves, so a certificate that a tool has yet to make stops no start.

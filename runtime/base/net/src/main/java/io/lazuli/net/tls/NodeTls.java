@@ -8,10 +8,14 @@ import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -33,16 +37,19 @@ public final class NodeTls {
     /** What TLS adds to the time limit of a connection. A JVM that has just started computes slowly. */
     public static final long HANDSHAKE_ALLOWANCE_MILLIS = 2_000;
 
+    static final String PROTOCOL = "TLSv1.3";
+    static final List<String> CIPHERS = List.of("TLS_AES_128_GCM_SHA256", "TLS_CHACHA20_POLY1305_SHA256");
+
     private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
-    private static final String[] PROTOCOLS = {"TLSv1.3"};
-    private static final String[] CIPHERS = {"TLS_AES_128_GCM_SHA256", "TLS_CHACHA20_POLY1305_SHA256"};
 
     /** Each has a context of its own, so no session of an earlier one is resumed. */
-    private record Generation(NodeCredentials credentials, Set<String> revoked, PeerTrust trust, SSLContext context) {
+    private record Generation(NodeCredentials credentials, Set<String> revoked, PeerTrust trust, SSLContext context,
+            AtomicReference<CompletionStage<Optional<LinkEngines>>> links) {
 
         static Generation of(NodeCredentials credentials, Set<String> revoked) {
             PeerTrust trust = new PeerTrust(credentials.authorities(), revoked);
-            return new Generation(credentials, revoked, trust, KeyStores.context(Optional.of(credentials.identity()), trust));
+            return new Generation(credentials, revoked, trust, KeyStores.context(Optional.of(credentials.identity()), trust),
+                    new AtomicReference<>());
         }
     }
 
@@ -51,6 +58,7 @@ public final class NodeTls {
 
         private final X509Certificate certificate;
         private final Runnable abort;
+        private final PeerTrust verifiedBy = current.trust();
 
         private Peer(X509Certificate certificate, Runnable abort) {
             this.certificate = certificate;
@@ -66,6 +74,16 @@ public final class NodeTls {
             return Certificates.node(certificate).map(node::equals).orElse(true);
         }
 
+        /** False if a new handshake might fail: files or revocations have changed since, or the certificate has expired. */
+        public boolean isCurrent() {
+            try {
+                certificate.checkValidity();
+                return verifiedBy.equals(current.trust());
+            } catch (CertificateException expired) {
+                return false;
+            }
+        }
+
         @Override
         public void close() {
             peers.remove(this);
@@ -73,12 +91,19 @@ public final class NodeTls {
     }
 
     private final NetLimits limits;
+    private final boolean nativeLinks;
     private final Executor handshakes = HandshakeThreads.named("node-handshake-");
     private final Set<Peer> peers = ConcurrentHashMap.newKeySet();
     private volatile Generation current;
     private volatile Set<String> allowedKeys = Set.of();
 
     public NodeTls(NodeCredentials credentials, NetLimits limits) {
+        this(credentials, limits, true);
+    }
+
+    /** With {@code nativeLinks}, BoringSSL encrypts the links to relays where it can be loaded. */
+    public NodeTls(NodeCredentials credentials, NetLimits limits, boolean nativeLinks) {
+        this.nativeLinks = nativeLinks;
         this.limits = limits;
         this.current = Generation.of(credentials, Set.of());
     }
@@ -155,6 +180,25 @@ public final class NodeTls {
         return engine;
     }
 
+    /** They are made at first need, on another thread. The result is empty if that has failed. */
+    public CompletionStage<Optional<LinkEngines>> linkEngines() {
+        Generation generation = current;
+        CompletableFuture<Optional<LinkEngines>> first = new CompletableFuture<>();
+        if (generation.links().compareAndSet(null, first)) {
+            first.completeAsync(() -> linkEnginesOf(generation), handshakes);
+        }
+        return generation.links().get();
+    }
+
+    private Optional<LinkEngines> linkEnginesOf(Generation generation) {
+        try {
+            return Optional.of(LinkEngines.of(generation.credentials().identity(), generation.trust(), nativeLinks, handshakes));
+        } catch (RuntimeException | LinkageError e) {
+            LOG.warn("each connection through a relay needs a handshake, because TLS for links cannot be set up", e);
+            return Optional.empty();
+        }
+    }
+
     /**
      * TLS over a connected socket. The handshake has not begun.
      *
@@ -193,7 +237,7 @@ public final class NodeTls {
     }
 
     private static SSLParameters parameters() {
-        SSLParameters parameters = new SSLParameters(CIPHERS, PROTOCOLS);
+        SSLParameters parameters = new SSLParameters(CIPHERS.toArray(String[]::new), new String[] {PROTOCOL});
         parameters.setNeedClientAuth(true);
         return parameters;
     }

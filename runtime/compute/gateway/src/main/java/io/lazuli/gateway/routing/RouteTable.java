@@ -91,8 +91,14 @@ public final class RouteTable {
 
     /** The next table. Instances that it withdraws get no more requests through this table either. */
     public RouteTable update(List<WebRoleInfo> infos, List<WebInstance> instances, long nowNanos) {
+        return update(infos, instances, instance -> false, nowNanos);
+    }
+
+    /** The same where some instances are behind the TLS relay of another node. */
+    public RouteTable update(
+            List<WebRoleInfo> infos, List<WebInstance> instances, Predicate<WebInstance> relayed, long nowNanos) {
         RouteTable next = new RouteTable(cloudDomain, ownHosts, isCloudName);
-        handUpstreamsTo(next, instances, nowNanos);
+        handUpstreamsTo(next, instances, relayed, nowNanos);
         Map<String, List<WebInstance>> instancesByRole = instances.stream()
                 .collect(Collectors.groupingBy(instance -> name(instance.key().deployment(), instance.key().role())));
         for (WebRoleInfo info : infos) {
@@ -129,12 +135,13 @@ public final class RouteTable {
         return info.roleGenerations().indexOf(instance.roleGeneration());
     }
 
-    private void handUpstreamsTo(RouteTable next, List<WebInstance> instances, long nowNanos) {
+    private void handUpstreamsTo(RouteTable next, List<WebInstance> instances, Predicate<WebInstance> relayed, long nowNanos) {
         Map<Upstream.Id, WebInstance> listed = instances.stream().filter(instance -> instance.port() > 0)
                 .collect(Collectors.toMap(Upstream.Id::of, instance -> instance,
                         BinaryOperator.minBy(Comparator.comparing(instance -> Upstream.Availability.of(instance.state())))));
         listed.forEach((id, instance) -> {
-            Upstream upstream = upstreams.containsKey(id) ? upstreams.get(id) : new Upstream(instance, nowNanos);
+            Upstream upstream = upstreams.containsKey(id) ? upstreams.get(id)
+                    : new Upstream(instance, relayed.test(instance), nowNanos);
             upstream.list(instance, nowNanos);
             next.upstreams.put(id, upstream);
         });

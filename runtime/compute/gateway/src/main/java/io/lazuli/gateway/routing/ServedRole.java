@@ -127,18 +127,28 @@ public record ServedRole(
         return instances.stream().anyMatch(instance -> instance.state() == state);
     }
 
-    /** The instance with the fewest requests; one that has just failed only if there is no other. Null if there is none. */
+    /**
+     * The instance with the fewest requests, and among those one that needs no relay. One that has just failed is taken only if
+     * there is no other. Null if there is none.
+     */
     Upstream leastLoaded(Collection<Upstream> excluded, long nowNanos) {
         Upstream best = null;
         long bestLoad = Long.MAX_VALUE;
+        int passedOver = 0;
         long first = turn.getAndIncrement();
         for (int i = 0; i < ready.size() && bestLoad > 0; i++) {
             Upstream candidate = ready.get(Math.floorMod(first + i, ready.size()));
-            long load = (candidate.avoided(nowNanos) ? Integer.MAX_VALUE : 0L) + candidate.requests();
+            long load = (candidate.avoided(nowNanos) ? Integer.MAX_VALUE : 0L) + 2L * candidate.requests()
+                    + (candidate.relayed() ? 1 : 0);
             if (load < bestLoad && candidate.ready() && !excluded.contains(candidate)) {
+                passedOver = best != null && best.relayed() ? i : 0;
                 best = candidate;
                 bestLoad = load;
             }
+        }
+        if (passedOver > 0) {
+            // Otherwise it would get the turns of the relayed instances before it, and then its own.
+            turn.addAndGet(passedOver);
         }
         return best;
     }

@@ -41,6 +41,7 @@ public final class Upstream {
     private final Id id;
     private final String name;
     private final String tag;
+    private final boolean relayed;
     private final AtomicInteger requests = new AtomicInteger();
     private volatile WebInstance listed;
     private volatile Availability availability = Availability.DRAINING;
@@ -50,8 +51,9 @@ public final class Upstream {
     private volatile long avoidedUntilNanos;
     private CompletableFuture<Void> idle;
 
-    Upstream(WebInstance listed, long nowNanos) {
+    Upstream(WebInstance listed, boolean relayed, long nowNanos) {
         this.listed = listed;
+        this.relayed = relayed;
         id = Id.of(listed);
         tag = Affinity.tagOf(id.key().toString());
         name = id.key().role() + "/" + id.key().index();
@@ -70,6 +72,11 @@ public final class Upstream {
     /** Stands for its name in a cookie. */
     String tag() {
         return tag;
+    }
+
+    /** Whether it is on another node of a cloud with TLS between nodes. */
+    boolean relayed() {
+        return relayed;
     }
 
     /** As it was last listed. Another version may follow at the same address. */

@@ -1,0 +1,403 @@
+package io.lazuli.gateway;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.WebInstance;
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.HostPort;
+import io.lazuli.kernel.NodeId;
+import io.lazuli.net.certificate.Certificates;
+import io.lazuli.net.certificate.Identity;
+import io.lazuli.net.certificate.Issuer;
+import io.lazuli.net.relay.LinkPool;
+import io.lazuli.net.relay.PortRelay;
+import io.lazuli.net.relay.RelayCall;
+import io.lazuli.net.tls.NetLimits;
+import io.lazuli.net.tls.NodeCredentials;
+import io.lazuli.net.tls.NodeTls;
+import io.lazuli.testsupport.Area;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.OpenSslEngine;
+import io.netty.handler.ssl.SslHandler;
+import io.vertx.core.internal.VertxInternal;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A gateway and a relay with a certificate each. SecureStreamingTest has WebSockets and back pressure over links. */
+@Tag(Area.GATEWAY)
+class RelayLinkTest extends GatewayFixture {
+
+    private static final Issuer.Founded CA = Issuer.found(List.of(), Instant.now());
+    private static final Instant TOMORROW = Instant.now().plus(Duration.ofDays(1));
+    private static final NodeId NODE = new NodeId("node-1");
+    private static final String OWN_RELAY = LOOPBACK + ":1";
+
+    private final VertxInternal loops = NativeLoops.create(1);
+    private final EventLoop loop = loops.nettyEventLoopGroup().next();
+    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    private NodeTls gatewayTls = tls(identity(CA, LOOPBACK), true);
+    private NodeTls relayTls = tls(identity(CA, LOOPBACK), true);
+    private RelayTap tap;
+    private InstanceDialer dialer;
+
+    @BeforeEach
+    void openTap() throws IOException {
+        closedLater(() -> NativeLoops.close(loops));
+        tap = closedLater(new RelayTap());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true"})
+    void pausesCostNoHandshake(boolean nativeGateway, boolean nativeRelay) throws Exception {
+        gatewayTls = tls(identity(CA, LOOPBACK), nativeGateway);
+        relayTls = tls(identity(CA, LOOPBACK), nativeRelay);
+        startRelay(true);
+        start("");
+        // The link is there before the first request.
+        tap.begun.acquire();
+        for (int round = 0; round < 3; round++) {
+            Wire instance = post();
+            tap.holdNew();
+            passMillis(60_000);
+            assertEquals("", instance.rest());
+        }
+        assertEquals(1, tap.handshakes());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theSettingChoosesTheEngine(boolean nativeGateway) throws Exception {
+        gatewayTls = tls(identity(CA, LOOPBACK), nativeGateway);
+        startRelay(true);
+        assertEquals(nativeGateway && OpenSsl.isAvailable(),
+                dial(first.ready()).orElseThrow().parent().pipeline().get(SslHandler.class).engine() instanceof OpenSslEngine);
+    }
+
+    @Test
+    void aSecondBurstCostsNoHandshake() throws Exception {
+        startRelay(true);
+        start("");
+        burst(3 * LinkPool.MAX_HANDSHAKES);
+        burst(3 * LinkPool.MAX_HANDSHAKES);
+        assertEquals(3 * LinkPool.MAX_HANDSHAKES, tap.handshakes());
+    }
+
+    @Test
+    void aPostOutlivesKeptLinksThatAreDead() throws Exception {
+        startRelay(true);
+        start("");
+        burst(3);
+        tap.forget();
+        // The clock stands still, so a failed attempt would never be repeated.
+        post();
+        assertEquals(4, tap.handshakes());
+    }
+
+    @Test
+    void aPostOutlivesKeptLinksThatAreSilent() throws Exception {
+        startRelay(true);
+        start("connect-timeout = 1s", true, Clock.system());
+        burst(2);
+        tap.silence();
+        post();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"close", "reset", "cut"})
+    void anAnswerWithoutLengthIsWholeOnlyAfterARegularEnd(String end) throws Exception {
+        startRelay(true);
+        start("");
+        Wire client = client().request("GET /");
+        Wire instance = first.asked().send("HTTP/1.1 200 OK\n\npart");
+        client.head();
+        assertEquals("part", client.chunk());
+        switch (end) {
+            case "close" -> instance.close();
+            case "reset" -> instance.reset();
+            default -> tap.cut();
+        }
+        if (end.equals("close")) {
+            assertEquals("", client.chunk());
+        } else {
+            assertThrows(IOException.class, client::chunk);
+        }
+        post();
+        assertEquals(end.equals("cut") ? 2 : 1, tap.handshakes());
+    }
+
+    @Test
+    void nothingOfAClosedConnectionReachesTheNext() throws Exception {
+        startRelay(true);
+        Channel closed = dial(first.ready()).orElseThrow();
+        loop.submit(() -> closed.config().setAutoRead(false)).sync();
+        closed.pipeline().remove(Recorder.class);
+        first.accept().send(new byte[32 << 10]);
+        closed.close().sync();
+        tap.holdNew();
+
+        Channel next = dial(first.ready()).orElseThrow();
+        assertEquals(closed.parent(), next.parent());
+        loop.submit(() -> closed.config().setAutoRead(true).setAutoRead(false)).sync();
+        assertFalse(closed.writeAndFlush(Unpooled.wrappedBuffer(new byte[] {'x'})).await().isSuccess());
+        talk(next);
+    }
+
+    @Test
+    void aLinkLeadsOnlyToServersAndOutlivesRefusals() throws Exception {
+        startRelay(true);
+        assertEquals(Optional.empty(), dial(second.ready()));
+        assertEquals(Optional.empty(), dial(instance(0, reservePort(), InstanceState.READY)));
+        talk(dial(first.ready()).orElseThrow());
+        assertEquals(1, tap.handshakes());
+    }
+
+    @Test
+    void aRelayWithoutLinksServesAndGetsThemAfterItsUpgrade() throws Exception {
+        startRelay(false);
+        talk(dial(first.ready()).orElseThrow());
+        talk(dial(first.ready()).orElseThrow());
+        assertEquals(3, tap.handshakes());
+
+        startRelay(true);
+        clock.advanceMillis(TimeUnit.NANOSECONDS.toMillis(LinkPool.DECLINED_NANOS));
+        talk(dial(first.ready()).orElseThrow());
+        talk(dial(first.ready()).orElseThrow());
+        assertEquals(4, tap.handshakes());
+    }
+
+    @Test
+    void aGatewayWithoutLinksIsServed() throws Exception {
+        startRelay(true);
+        RelayCall call = new RelayCall(gatewayTls, new HostPort(LOOPBACK, tap.port()), first.ready().port(), Long.MAX_VALUE);
+        talk(loop.submit(() -> call.after(dialer().dial(LOOPBACK, tap.port(), channel -> {
+            call.addTo(channel);
+            channel.pipeline().addLast(new Recorder());
+        }))).get().sync().channel());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EC,521,true", "EC,521,false", "RSA,2048,true", "RSA,2048,false"})
+    void keysOfOtherToolsServe(String algorithm, int bits, boolean ofGateway) throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+        generator.initialize(bits);
+        KeyPair keys = generator.generateKeyPair();
+        present(new Identity(CA.issuer().certifyNode(NODE, List.of(LOOPBACK), keys.getPublic(), TOMORROW), keys.getPrivate()),
+                ofGateway);
+        startRelay(true);
+        talk(dial(first.ready()).orElseThrow());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CA,true", "CA,false", "purpose,true", "purpose,false", "host,false"})
+    void aWrongCertificateGetsNoLink(String fault, boolean ofGateway) throws Exception {
+        present(switch (fault) {
+            case "CA" -> identity(Issuer.found(List.of(), Instant.now()), LOOPBACK);
+            case "purpose" -> CA.issuer().issueToServer(LOOPBACK, Instant.now());
+            default -> identity(CA, "link.lazuli.invalid");
+        }, ofGateway);
+        startRelay(true);
+        assertEquals(Optional.empty(), dial(first.ready()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+    void aRefusedPeerLosesBusyAndIdleLinks(boolean byRelay, boolean revoked) throws Exception {
+        startRelay(true);
+        Channel busy = dial(first.ready()).orElseThrow();
+        first.accept();
+        talk(dial(first.ready()).orElseThrow());
+        NodeTls judge = byRelay ? relayTls : gatewayTls;
+        if (revoked) {
+            judge.revoke(List.of(Certificates.serial((byRelay ? gatewayTls : relayTls).credentials().identity().certificate())));
+        } else {
+            judge.allowOnly(Set.of("another key"));
+        }
+        tap.ended.acquire(2);
+        busy.closeFuture().sync();
+        assertEquals("cut", heard.take());
+        assertEquals(Optional.empty(), dial(first.ready()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aChangeOfTrustHasThePeerCheckedAnew(boolean atRelay) throws Exception {
+        startRelay(true);
+        talk(dial(first.ready()).orElseThrow());
+        (atRelay ? relayTls : gatewayTls).revoke(List.of("01"));
+        talk(dial(first.ready()).orElseThrow());
+        assertEquals(2, tap.handshakes());
+    }
+
+    @Test
+    void aStoppedRelayFinishesItsConnectionsAndKeepsNoLink() throws Exception {
+        PortRelay relay = startRelay(true);
+        Channel busy = dial(first.ready()).orElseThrow();
+        dial(second.ready());
+        await(relay.stop());
+        tap.ended.acquire();
+        assertTrue(busy.isActive());
+        talk(busy);
+        tap.ended.acquire();
+    }
+
+    @Test
+    void theOwnNodeIsPreferredUntilItIsTheBusierOne() throws Exception {
+        startRelay(true);
+        start("");
+        list(first.ready(), new WebInstance(second.ready().key(), OWN_RELAY, second.ready().port(), InstanceState.READY, ""));
+        Wire client = client().request("GET /");
+        Wire local = second.asked();
+        for (int i = 0; i < 3; i++) {
+            local.ok("");
+            client.expect(200);
+            client.request("GET /");
+            local.head();
+        }
+        post();
+    }
+
+    private static Identity identity(Issuer.Founded authority, String host) {
+        return authority.issuer().issueToNode(NODE, List.of(host), TOMORROW);
+    }
+
+    private static NodeTls tls(Identity own, boolean nativeLinks) {
+        return new NodeTls(
+                new NodeCredentials(own, List.of(CA.root())), NetLimits.of(ConfigFactory.defaultReference()), nativeLinks);
+    }
+
+    private void present(Identity own, boolean ofGateway) {
+        if (ofGateway) {
+            gatewayTls = tls(own, true);
+        } else {
+            relayTls = tls(own, true);
+        }
+    }
+
+    /** It does not lead to the second instance. */
+    private PortRelay startRelay(boolean takesLinks) throws Exception {
+        HostPort bound = new HostPort(LOOPBACK, reservePort());
+        PortRelay relay = takesLinks
+                ? new PortRelay("instances", loops, relayTls, bound, asked -> asked != second.ready().port(), sandboxes)
+                : new PortRelay("instances", loops, relayTls, bound, asked -> asked != second.ready().port());
+        await(relay.listen());
+        tap.relayPort = bound.port();
+        return relay;
+    }
+
+    private GatewaySettings settings(String more) {
+        Config config = ConfigFactory.parseString("lazuli.gateway { event-loops = 1, connect-timeout = 60s\n" + more + "}")
+                .withFallback(ConfigFactory.defaultReference());
+        return GatewaySettings.of(
+                config, GatewaySettings.of(config).security(), Optional.of(new GatewaySettings.Relays(gatewayTls, OWN_RELAY)));
+    }
+
+    @Override
+    Gateway create(String settings, GatewayLocation location, Clock time) throws Exception {
+        return closedLater(await(Gateway.start(settings(settings), location, time, Optional::empty)));
+    }
+
+    @Override
+    WebInstance instance(int index, int instancePort, InstanceState state) {
+        return new WebInstance(new InstanceKey("shop", "web", index), LOOPBACK + ":" + tap.port(), instancePort, state, "");
+    }
+
+    /** Returns the instance's end of the connection. */
+    private Wire post() throws IOException {
+        Wire client = client().request("POST /", "Content-Length: 4").send("once");
+        Wire instance = first.asked();
+        instance.ok(instance.read(4));
+        assertEquals("once", client.expect(200));
+        return instance;
+    }
+
+    /** Leaves so many links idle, because each answer ends with its connection. */
+    private void burst(int requests) throws IOException {
+        List<Wire> clients = new ArrayList<>();
+        List<Wire> instances = new ArrayList<>();
+        while (clients.size() < requests) {
+            clients.add(client().request("POST /"));
+        }
+        while (instances.size() < requests) {
+            instances.add(first.asked());
+        }
+        for (Wire instance : instances) {
+            instance.send("HTTP/1.1 200 OK\n\nwhole").close();
+        }
+        for (Wire client : clients) {
+            assertEquals("whole", client.expect(200));
+        }
+    }
+
+    private InstanceDialer dialer() {
+        if (dialer == null) {
+            dialer = new InstanceDialer(loops, loop, new SharedState(settings(""),
+                    new GatewayLocation("node-1", "cloud", LOOPBACK, 0, 0, "example.test", true), clock, Optional::empty));
+        }
+        return dialer;
+    }
+
+    private Optional<Channel> dial(WebInstance instance) throws Exception {
+        AtomicReference<Channel> made = new AtomicReference<>();
+        CompletableFuture<Optional<Channel>> ended = new CompletableFuture<>();
+        loop.execute(() -> dialer().connect(instance, instance.port(), channel -> {
+            made.set(channel);
+            channel.pipeline().addLast(new Recorder());
+        }, () -> ended.complete(Optional.ofNullable(made.get()).filter(Channel::isActive))));
+        return await(ended);
+    }
+
+    /** The first instance speaks first, gets a reply, and closes. */
+    private void talk(Channel channel) throws Exception {
+        try (Wire instance = first.accept().send("a")) {
+            assertEquals("a", heard.take());
+            channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[] {'b'}));
+            assertEquals("b", instance.read(1));
+        }
+        channel.closeFuture().sync();
+    }
+
+    private final class Recorder extends SimpleChannelInboundHandler<ByteBuf> {
+
+        @Override
+        protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
+            heard.add(bytes.toString(StandardCharsets.US_ASCII));
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            heard.add("cut");
+        }
+    }
+}
