@@ -92,7 +92,7 @@ public final class TestCloud implements Cloud {
         TestCloud cloud = new TestCloud(
                 String.join("\n", settings), () -> Stream.concat(Services.all().stream(), more.get().stream()).toList());
         try {
-            cloud.add(nodes);
+            cloud.add(nodes, "");
             cloud.awaitWhole();
             Await.until("all nodes know the newest format level", () -> cloud.nodeIds().stream()
                     .allMatch(node -> cloud.formatLevel(node).hasReached(FormatLevel.UNDERSTOOD.highest())));
@@ -115,15 +115,21 @@ public final class TestCloud implements Cloud {
 
     @Override
     public void growTo(int count) {
-        add(count);
+        add(count, "");
         up();
     }
 
-    private void add(int count) {
+    /** Adds a node that has further settings, such as other node roles, and returns when it is ready. */
+    public void addNode(String ownSettings) {
+        add(nodes.size() + 1, ownSettings);
+        up();
+    }
+
+    private void add(int count, String ownSettings) {
         try {
             while (nodes.size() < count) {
                 Path directory = data.resolve("node-" + (nodes.size() + 1));
-                nodes.add(new TestNode(directory, nodes.stream().findFirst(), network, settings, services));
+                nodes.add(new TestNode(directory, nodes.stream().findFirst(), network, settings + "\n" + ownSettings, services));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.Exposure;
+import io.lazuli.host.GatewayPolicy;
 import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.PublicPort;
+import io.lazuli.host.RequestLimits;
 import io.lazuli.host.Route;
 import io.lazuli.host.WebRoleInfo;
 import java.time.Duration;
@@ -21,6 +23,13 @@ class RouteClaimsTest {
     private static final List<WebRoleInfo> DEPLOYED = List.of(role("shop", "web", "example.com"), role("shop", "api", "/api"));
 
     private final RouteClaims claims = new RouteClaims("apps.example.com", Duration.ofNanos(LIFETIME_NANOS));
+
+    @Test
+    void longHeadersCountAsRoutes() {
+        GatewayPolicy policy = new GatewayPolicy(false, "", Map.of("A", "a".repeat(8_000)), RequestLimits.NONE, "", "");
+        assertTrue(refusal(0, IntStream.range(0, 120).mapToObj(at -> role("blog", "r" + at).withPolicy(policy))
+                .toArray(WebRoleInfo[]::new)).contains("a cloud can have"));
+    }
 
     @Test
     void aClashIsRefusedWithTheNameOfTheOwner() {

@@ -19,6 +19,14 @@ const HINTS = {
   'sign-in-groups': 'The groups that may sign in, such as staff,corp:Sales.',
   'sign-in-exempt': 'The paths that need no sign-in, such as /health,/public.',
   'sign-in-origins': 'The origins whose pages may call it with a token, such as https://app.example.org.',
+  protocol: 'What a program or image speaks: http1, http2 or grpc.',
+  compression: 'on has the gateway compress text; off does not.',
+  'canonical-host': 'The host to which its other hosts redirect, such as www.example.org.',
+  'response-headers.NAME': 'The value of that header in every answer. An empty one removes it.',
+  'rate-limit': 'The requests of one client address, such as 100/s or 30/m.',
+  'max-body-size': 'The largest body of a request, such as 10M.',
+  'error-page': 'The file of the package that the gateway shows for its errors, such as error.html.',
+  'maintenance-page': 'The file of the package that the gateway shows during maintenance.',
   'start-timeout': 'How long an instance may take to become Ready, such as 10m.',
   entrypoint: 'For an image: a list of words, such as ["/bin/app", "--quiet"].',
   'health-check': 'For an image: off ignores its health check.',
@@ -63,18 +71,24 @@ async function set(live, { role, key, value, name }) {
   const { roles } = live.deployment;
   const first = roles.find(({ kind }) => kind === 'web') ?? roles[0];
   const hint = h('span');
-  const explain = () => patch(hint, HINTS[key ?? chosen.control.value] ?? 'As in service.conf, without quotation marks.');
+  const entry = field({ label: 'Name', name: 'entry', mono: true, hint: 'Of the header, port or volume.' });
+  const explain = () => {
+    entry.control.required = !key && chosen.control.value.endsWith('.NAME');
+    entry.hidden = !entry.control.required;
+    patch(hint, HINTS[key ?? chosen.control.value] ?? 'As in service.conf, without quotation marks.');
+  };
+  const keyOf = values => key ?? values.key.replace(/NAME$/, () => values.entry.trim());
   const chosen =
     !key && field({ label: 'Key', name: 'key', options: keys, value: USUAL[first.kind] ?? 'start-timeout', onchange: explain });
   explain();
   await formDialog({
     title: key ? `Change ${name}` : 'Set a key', submit: 'Apply',
     fields: [
-      !key && field({ label: 'Role', name: 'role', options: roles.map(one => one.name), value: first.name }), chosen,
+      !key && field({ label: 'Role', name: 'role', options: roles.map(one => one.name), value: first.name }), chosen, entry,
       field({ label: 'Value', name: 'value', value: value ?? '', mono: true, autofocus: true, hint }), policyFields(),
     ],
     onsubmit: values => applyChange(live,
-      [['key', `${role ?? values.role}.${key ?? values.key}=${values.value}`], ...policy(values), ['requestId', requestId]]),
+      [['key', `${role ?? values.role}.${keyOf(values)}=${values.value}`], ...policy(values), ['requestId', requestId]]),
   });
 }
 

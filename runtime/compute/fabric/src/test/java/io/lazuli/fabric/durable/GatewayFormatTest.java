@@ -1,0 +1,33 @@
+package io.lazuli.fabric.durable;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.host.GatewayPolicy;
+import io.lazuli.host.HttpProtocol;
+import io.lazuli.host.RequestLimits;
+import io.lazuli.host.WebOptions;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class GatewayFormatTest {
+
+    @Test
+    void onlyARoleWithGatewayKeysStoresThem() {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        WebOptions plain = new WebOptions(1, 0, "", false, false, "", false, "", "");
+        WebFormat.writeOptions(json, plain);
+        assertFalse(json.has("gateway"));
+
+        WebOptions web = plain.withGatewayKeys(HttpProtocol.GRPC, "s",
+                new GatewayPolicy(true, "h", Map.of("B", "", "A", "a"), new RequestLimits(1, 2, 3, 4, 5, 6), "e", "m"));
+        WebFormat.writeOptions(json, web);
+        assertEquals("""
+                {"protocol":"GRPC","healthService":"s","compression":true,"canonicalHost":"h","silenceTimeoutMillis":1,\
+                "streamSilenceTimeoutMillis":2,"maxBodyBytes":3,"rateRequests":4,"ratePeriodMillis":5,"rateBurst":6,\
+                "errorPage":"e","maintenancePage":"m","responseHeaders":{"A":"a","B":""}}""", json.get("gateway").toString());
+        assertEquals(web, WebFormat.options(json));
+    }
+}
