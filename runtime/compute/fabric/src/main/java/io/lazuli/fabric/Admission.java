@@ -17,6 +17,7 @@ import io.lazuli.fabric.deployment.ProjectAssignment;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
+import io.lazuli.fabric.project.WildcardRules;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.Route;
 import io.lazuli.host.Tenancy;
@@ -92,7 +93,9 @@ record Admission(DeploymentRequest request, DeploymentPreconditions terms, Optio
             refuseCloudNames(Footprint.routes(former, settings.cloudDomain()), Footprint.routes(next, settings.cloudDomain()),
                     cloudNames);
         }
-        boolean grows = arrives || !before.hosts().containsAll(after.hosts())
+        List<String> addedHosts = after.customHostsAddedTo(before);
+        WildcardRules.requireAllowed(projects, name, addedHosts);
+        boolean grows = arrives || !addedHosts.isEmpty() || !before.hosts().containsAll(after.hosts())
                 || (!quotas.equals(Quotas.NONE) && after.isLargerThan(before));
         return new Admission(request, terms,
                 Optional.of(new Controller.Growth(state.name(), claim, state.revision(), before, after, quotas))

@@ -6,6 +6,7 @@ import io.lazuli.api.Caller;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Resource;
 import io.lazuli.fabric.api.BuildChange;
+import io.lazuli.fabric.api.CustomHost;
 import io.lazuli.fabric.api.DeclaredVolumes;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricErrorCode;
@@ -137,6 +138,14 @@ final class ClusterFabricService implements FabricService {
                 .thenCompose(level -> actors.askController(asking.deadlineNanos(), ControllerReply.Holdings.class,
                         replyTo -> new Controller.ListHoldings(packageDigest, replyTo)))
                 .thenApply(ControllerReply.Holdings::holdings));
+    }
+
+    @Override
+    public CompletionStage<List<CustomHost>> customHosts() {
+        return FabricAsking.answering(() -> actors.reached(FormatLevel.GATEWAY, "wildcard routes")
+                .thenCompose(level -> actors.askController(
+                        asking.deadlineNanos(), ControllerReply.CustomHosts.class, Controller.ListCustomHosts::new))
+                .thenApply(ControllerReply.CustomHosts::hosts));
     }
 
     @Override

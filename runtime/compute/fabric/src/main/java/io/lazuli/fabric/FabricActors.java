@@ -24,6 +24,7 @@ import io.lazuli.fabric.job.JobReply;
 import io.lazuli.fabric.job.JobRequest;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectRegistry;
+import io.lazuli.fabric.project.WildcardRules;
 import io.lazuli.fabric.volume.VolumeLookup;
 import io.lazuli.fabric.volume.VolumeShares;
 import io.lazuli.host.Tenancy;
@@ -165,7 +166,7 @@ final class FabricActors {
             NetworkAdmission.requireNetwork(checked.roles(), own.tenancy());
             NetworkAdmission.checkPublicPorts(
                     checked.roles(), List.of(), table.network().publicPorts(), CloudNames.of(asking.system()));
-        })).thenCompose(possible -> admit(Optional.of(growth)));
+        })).thenCompose(possible -> checkWildcards(growth)).thenCompose(allowed -> admit(Optional.of(growth)));
     }
 
     /** What a new deployment of the requester would get. */
@@ -217,7 +218,7 @@ final class FabricActors {
 
     /**
      * One attempt. A project that gets the name is read again behind the claim, and a removal of that project looks for claims
-     * after it has closed it. So one of the two sees the other.
+     * after it has closed it. So one of the two sees the other. The same holds for new hosts and the grants of wildcards.
      */
     private CompletionStage<Admission> admit(String name, DeploymentRequest request, Optional<String> claim) {
         return get(name).thenCompose(state -> projects.read()
@@ -226,6 +227,9 @@ final class FabricActors {
                 .thenCompose(admission -> {
                     Optional<String> team = admission.arrivesIn().filter(project -> !project.equals(Resource.DEFAULT_PROJECT));
                     CompletionStage<?> admitted = admit(admission.growth());
+                    if (claim.isPresent() && admission.growth().isPresent()) {
+                        admitted = admitted.thenCompose(claimed -> checkWildcards(admission.growth().get()));
+                    }
                     if (team.isPresent()) {
                         admitted = admitted.thenCompose(claimed -> refuseOlderState(state))
                                 .thenCompose(free -> projects.read()).thenApply(table -> table.getOpen(team.get()));
@@ -236,6 +240,12 @@ final class FabricActors {
                     }
                     return admitted.thenApply(done -> admission);
                 }));
+    }
+
+    private CompletionStage<?> checkWildcards(Controller.Growth growth) {
+        List<String> added = growth.after().customHostsAddedTo(growth.before());
+        return added.isEmpty() ? CompletableFuture.completedStage(null)
+                : projects.read().thenAccept(table -> WildcardRules.requireAllowed(table, growth.after().project(), added));
     }
 
     private CompletionStage<?> admit(Optional<Controller.Growth> growth) {

@@ -12,6 +12,7 @@ import io.lazuli.fabric.api.BlobFeed;
 import io.lazuli.fabric.api.BuildChange;
 import io.lazuli.fabric.api.BuildOptions;
 import io.lazuli.fabric.api.BuildOrigin;
+import io.lazuli.fabric.api.CustomHost;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.HistoryEntry;
@@ -133,6 +134,9 @@ public final class FabricWireCatalog implements WireCatalog {
                 .message(1481, Controller.Withdraw.class)
                 .message(1482, Controller.ListHoldings.class)
                 .message(1483, ControllerReply.Holdings.class)
+                .message(2820, Controller.ListCustomHosts.class)
+                .message(2821, ControllerReply.CustomHosts.class)
+                .message(2822, CustomHost.class)
                 .message(1484, Holding.class)
                 .message(1497, DeploymentRequest.StartRestart.class)
                 .message(1498, DeploymentRequest.NoteFirstStart.class)

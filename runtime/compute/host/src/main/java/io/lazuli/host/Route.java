@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
 public record Route(String host, String pathPrefix) {
 
     public static final int MAX_PER_ROLE = 250;
+    /** An instance knows only the first routes of its role, for health checks. All instances of a node share one message. */
+    public static final int MAX_PER_INSTANCE = 16;
     public static final String ALL_PATHS = "/";
     /** Tells a static site the prefix of the route that took a request. */
     public static final String PREFIX_HEADER = "X-Forwarded-Route";
@@ -54,6 +56,16 @@ public record Route(String host, String pathPrefix) {
     public static String wildcardFor(String host) {
         int dot = host.indexOf('.');
         return dot < 1 ? "" : WILDCARD + host.substring(dot + 1);
+    }
+
+    /** Whether the second is a wildcard, and the host or wildcard lies below its domain, at any depth. */
+    public static boolean isBelow(String host, String wildcard) {
+        return isWildcardHost(wildcard) && host.endsWith(wildcard.substring(1));
+    }
+
+    /** Whether one of the two is a wildcard, and the other lies below its domain. */
+    public static boolean overlap(String host, String other) {
+        return isBelow(host, other) || isBelow(other, host);
     }
 
     /** Whether a role with these routes waits for the format level {@code GATEWAY}. */

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RouteTest {
 
     private static final List<String> PIECES = List.of(
-            "a", "Shop", "api", "0", ".", ".", "/", "/", "-", "_", "~", "..", " ", "\n", ":", "*", "%2f", "?", "#", "@", "\\",
-            "ü", "İ", "ß", "。", "／", "xn--", "\u00ad", "\ud800", "\0", "x".repeat(63));
+            "a", "Shop", "api", "0", ".", ".", "/", "/", "-", "_", "~", "..", " ", "\n", ":", "*", "*.", "a.b", "%2f", "?", "#",
+            "@", "\\", "ü", "İ", "ß", "。", "／", "xn--", "\u00ad", "\ud800", "\0", "x".repeat(63));
 
     @ParameterizedTest
     @CsvSource({
@@ -29,9 +29,17 @@ class RouteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", ".", "http://a.b", "a.b:80", "*.a.b", "a..b", "-a.b", "//", "/a//b", "/a/../b", "/a?b", "maß.de"})
+    @ValueSource(strings = {"", ".", "http://a.b", "a.b:80", "a.*.b", "a..b", "-a.b", "//", "/a//b", "/a/../b", "/a?b", "maß.de"})
     void whatIsNoRouteIsRefused(String text) {
         assertThrows(IllegalArgumentException.class, () -> Route.parse(text));
+    }
+
+    @Test
+    void aWildcardHasOneStarBeforeADomain() {
+        assertEquals(new Route("*.xn--bcher-kva.example", "/api"), Route.parse("*.Bücher.example./api"));
+        for (String text : List.of("*", "*.", "*..", "*.org", "*.localhost", "*.0.0.1", "*a.b.c", "*.*.b.c", "＊.a.b", "*./a")) {
+            assertThrows(IllegalArgumentException.class, () -> Route.parse(text), text);
+        }
     }
 
     @Test
@@ -49,7 +57,7 @@ class RouteTest {
             }
             accepted++;
             assertEquals(route, Route.parse(route.toString()), text);
-            assertTrue(route.host().matches("([a-z0-9-]{1,63}(\\.[a-z0-9-]{1,63})*)?"), text);
+            assertTrue(route.host().matches("((\\*\\.)?[a-z0-9-]{1,63}(\\.[a-z0-9-]{1,63})*)?"), text);
             assertEquals(route.pathPrefix(), URI.create("http://host" + route.pathPrefix()).normalize().getPath(), text);
         }
         assertTrue(accepted > 100, "accepted " + accepted);

@@ -14,7 +14,7 @@ final class ScriptedProjects {
 
     private static final ProjectApi.Project BLUE = new ProjectApi.Project("blue", "blue", true, 9, List.of("shop"),
             List.of("trial"), List.of("blue", "photos"), List.of("orders"), new ProjectApi.Quota(2, 10),
-            new ProjectApi.Quota(256, 0), true, null);
+            new ProjectApi.Quota(256, 0), true, null, null);
     private static final ProjectApi.Moved MOVED = new ProjectApi.Moved("default", "blue", List.of("mind this"));
 
     private ScriptedProjects() {}
@@ -28,6 +28,6 @@ final class ScriptedProjects {
         };
         return new ProjectRoutes(script.fake(ProjectService.class, Map.of("list", List.of(BLUE), "show", BLUE,
                 "create", List.of("mind this"), "change", List.of(), "remove", remove, "moveDeployment", MOVED,
-                "moveAccount", MOVED)));
+                "moveAccount", MOVED, "grantWildcard", List.of("mind this"), "revokeWildcard", (Reply) given -> null)));
     }
 }

@@ -21,6 +21,8 @@ public final class IsolationApi {
     public static final String ROUTES_TOPIC = "routes-on-own-names";
     /** The same for hubs that lie outside their project's account. */
     public static final String HUBS_TOPIC = "hubs-outside-projects";
+    /** The same for routes that contradict the grants of wildcards. */
+    public static final String WILDCARDS_TOPIC = "routes-against-wildcards";
 
     private IsolationApi() {}
 

@@ -29,6 +29,12 @@ public final class ProjectApi {
     public static final Endpoint<Remove, Empty> REMOVE = Endpoint.delete(
             "/projects/{project}", Permission.OWN, Remove.class, Empty.class,
             "Removes a project that owns nothing else, with its storage account, secrets and grants").on(Target.PROJECT);
+    public static final Endpoint<OfWildcard, Changed> GRANT_WILDCARD = Endpoint.put(
+            "/projects/{project}/wildcards/{domain}", Permission.OWN, OfWildcard.class, Changed.class,
+            "Lets a project have routes on *.DOMAIN, and keeps other projects from routes below that domain");
+    public static final Endpoint<OfWildcard, Changed> REVOKE_WILDCARD = Endpoint.delete(
+            "/projects/{project}/wildcards/{domain}", Permission.OWN, OfWildcard.class, Changed.class,
+            "Takes a wildcard from a project whose deployments have no route on it");
     public static final Endpoint<MoveDeployment, Moved> MOVE_DEPLOYMENT = Endpoint.post(
             "/deployments/{name}/move", Permission.OWN, MoveDeployment.class, Moved.class,
             "Moves a deployment to another project; the caller must own both").on(Target.DEPLOYMENT);
@@ -62,6 +68,9 @@ public final class ProjectApi {
             @InPath @Named(Name.PROJECT) String project,
             @InQuery(value = "Whether the project's own account may still have data", fallback = "false") Boolean deleteData) {}
 
+    /** @param domain {@code example.org} or {@code *.example.org} */
+    public record OfWildcard(@InPath @Named(Name.PROJECT) String project, @InPath String domain) {}
+
     public record MoveDeployment(
             @InPath @Named(Name.DEPLOYMENT) String name, @InQuery("The project that gets it") @Named(Name.PROJECT) String to) {}
 
@@ -80,11 +89,12 @@ public final class ProjectApi {
      * @param instances null for a caller who sees only single resources of the project; so is {@code memoryMib}
      * @param network whether it has its own
      * @param volumesMib the sizes of its volumes; null like {@code instances}, and if it has neither volumes nor such a quota
+     * @param wildcards that are granted to it; null like {@code instances}, and if it has none
      */
     public record Project(
             String name, String account, boolean sandbox, long createdAtMillis, List<String> deployments,
             List<String> removedDeployments, List<String> accounts, List<String> databases, @Omittable Quota instances,
-            @Omittable Quota memoryMib, boolean network, @Omittable Quota volumesMib) {}
+            @Omittable Quota memoryMib, boolean network, @Omittable Quota volumesMib, @Omittable List<String> wildcards) {}
 
     /** @param limit 0 for none */
     public record Quota(long used, long limit) {}

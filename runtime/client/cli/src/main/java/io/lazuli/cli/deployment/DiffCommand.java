@@ -23,6 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "diff", description = "Shows what an update with a package would change, and what was set by hand and stays.")
 public final class DiffCommand extends CloudCommand {
 
+    private static final int MAX_ROUTES_IN_ROW = 16;
     private static final String PACKAGE = "package";
     private static final String UNBUILT = "(new build)";
 
@@ -117,6 +118,9 @@ public final class DiffCommand extends CloudCommand {
             String key = difference.key();
             if (Objects.equals(difference.before(), difference.after())) {
                 kept.add(key);
+            } else if (key.matches("[^.]+\\.routes")
+                    && Math.max(routes(difference.before()).size(), routes(difference.after()).size()) > MAX_ROUTES_IN_ROW) {
+                addRouteRows(table, key, routes(difference.before()), routes(difference.after()));
             } else {
                 table.row(key, shown(key, difference.before()), shown(key, difference.after()));
             }
@@ -125,6 +129,17 @@ public final class DiffCommand extends CloudCommand {
         if (!kept.isEmpty()) {
             console().print("Set by hand, and kept: " + String.join(", ", kept));
         }
+    }
+
+    /** One row counts the routes, and each that goes or comes has another. */
+    private static void addRouteRows(Table table, String key, List<String> before, List<String> after) {
+        table.row(key, before.size() + " in all", after.size() + " in all");
+        before.stream().filter(route -> !after.contains(route)).forEach(route -> table.row(key, route, "-"));
+        after.stream().filter(route -> !before.contains(route)).forEach(route -> table.row(key, "-", route));
+    }
+
+    private static List<String> routes(String value) {
+        return value == null || value.isEmpty() ? List.of() : List.of(value.split(","));
     }
 
     private static String shown(String key, String value) {

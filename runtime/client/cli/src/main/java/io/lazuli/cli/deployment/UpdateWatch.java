@@ -28,6 +28,9 @@ import java.util.regex.Pattern;
 public final class UpdateWatch {
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    /** Of a role with more addresses, only the first are printed. */
+    private static final int MAX_PRINTED_URLS = 40;
+    private static final int FIRST_URLS = 10;
     private static final int SHOWN_DIGEST_CHARS = 12;
     /** How the error of a version begins: with an instance or with a run. */
     private static final Pattern CULPRIT = Pattern.compile("([a-z0-9-]+/\\d+) |job (\\S+/\\d+) ");
@@ -71,7 +74,11 @@ public final class UpdateWatch {
     }
 
     private static void printUrls(Console console, String role, List<String> urls) {
-        urls.forEach(url -> console.print(role + ": " + url));
+        boolean cut = urls.size() > MAX_PRINTED_URLS;
+        urls.stream().limit(cut ? FIRST_URLS : MAX_PRINTED_URLS).forEach(url -> console.print(role + ": " + url));
+        if (cut) {
+            console.print(role + ": and " + (urls.size() - FIRST_URLS) + " more addresses, which the console lists");
+        }
     }
 
     /**

@@ -142,7 +142,9 @@ final class Examination {
         List<IsolationApi.Finding> gaps = List.of();
         try {
             gaps = contacts.best().call(IsolationApi.GAPS).findings();
-            return Optional.of(new IsolationRules.Told(gaps, Stream.of(IsolationApi.ROUTES_TOPIC, IsolationApi.HUBS_TOPIC)
+            Stream<String> topics = Stream.concat(Stream.of(IsolationApi.ROUTES_TOPIC, IsolationApi.HUBS_TOPIC),
+                    Stream.of(IsolationApi.WILDCARDS_TOPIC).filter(topic -> allKnow(facts.nodes(), FormatLevel.GATEWAY)));
+            return Optional.of(new IsolationRules.Told(gaps, topics
                     .flatMap(topic -> contacts.ask(node, topic, "", 0, IsolationApi.Findings.class).findings().stream()).toList(),
                     ""));
         } catch (AdminException | CliException untold) {

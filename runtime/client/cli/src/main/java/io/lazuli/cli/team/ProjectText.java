@@ -27,6 +27,9 @@ final class ProjectText {
         if (project.volumesMib() != null) {
             table.row("Volumes", use(project.volumesMib(), mib -> ByteCount.of(mib * MIB)));
         }
+        if (project.wildcards() != null) {
+            table.row("Wildcards", names(project.wildcards()));
+        }
         if (!project.databases().isEmpty()) {
             table.row("Databases", names(project.databases()));
         }

@@ -9,7 +9,8 @@ public final class TeamCli implements CliService {
 
     @Override
     public List<Class<?>> commands() {
-        return List.of(ProjectCommand.class, NetworkCommand.class, TokenCommand.class, GrantCommand.class, WhoamiCommand.class);
+        return List.of(ProjectCommand.class, NetworkCommand.class, WildcardCommand.class, TokenCommand.class, GrantCommand.class,
+                WhoamiCommand.class);
     }
 
     @Override

@@ -54,5 +54,7 @@ public enum FabricErrorCode {
     /** A network or its rules cannot be changed so. */
     NETWORK_REFUSED,
     /** Other code has been chosen since the build began. */
-    BUILD_OUTDATED
+    BUILD_OUTDATED,
+    /** A route has a wildcard that is not granted to the project. */
+    WILDCARD_NOT_GRANTED
 }

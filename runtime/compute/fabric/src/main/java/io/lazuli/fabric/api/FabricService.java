@@ -73,6 +73,9 @@ public interface FabricService {
     /** What the projects have, as the controller knows it. The removed deployments of the default project are left out. */
     CompletionStage<List<Holding>> holdings();
 
+    /** Includes those of changes that are under way. It fails before the format level {@code GATEWAY}. */
+    CompletionStage<List<CustomHost>> customHosts();
+
     /** Moves a deployment, also a removed one, or changes its sandbox or network. Its instances start anew. */
     CompletionStage<Void> setTenancy(String name, Tenancy tenancy);
 

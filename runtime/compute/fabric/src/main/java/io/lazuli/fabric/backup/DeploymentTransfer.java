@@ -232,8 +232,14 @@ public final class DeploymentTransfer implements ItemTransfer {
         requireOwnName(item);
         DeploymentJson.saved(item, options.id()).filter(saved -> packages.keepIfStored(saved.current().packageDigest()))
                 .ifPresent(saved -> FabricCalls.await(fabricOf(item).restores().check(item.name(), saved)
-                        .exceptionallyCompose(failure -> options.replace() && mayBeMended(item, failure)
+                        .exceptionallyCompose(failure -> lacksWildcard(failure) || (options.replace() && mayBeMended(item, failure))
                                 ? CompletableFuture.completedStage(null) : CompletableFuture.failedStage(failure))));
+    }
+
+    /** The same restore may yet grant it. The check is repeated before anything is replaced. */
+    private static boolean lacksWildcard(Throwable failure) {
+        return Failures.cause(failure) instanceof FabricException refusal
+                && refusal.code() == FabricErrorCode.WILDCARD_NOT_GRANTED;
     }
 
     /** The same restore may yet bring the network or the public ports. {@link #finish} checks again before it replaces. */

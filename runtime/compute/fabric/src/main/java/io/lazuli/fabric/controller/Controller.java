@@ -108,6 +108,9 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     public record ListHoldings(Optional<String> packageDigest, ActorRef<ControllerReply> replyTo)
             implements Command, WireMessage {}
 
+    /** Answered CustomHosts or Refused, from the format level {@code GATEWAY} on. */
+    public record ListCustomHosts(ActorRef<ControllerReply> replyTo) implements Command, WireMessage {}
+
     /** Answered Acknowledged when it is durable, or Refused. */
     public record SetDrained(NodeId node, boolean drained, ActorRef<ControllerReply> replyTo) implements Command, WireMessage {}
 
@@ -263,6 +266,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             case ClaimRoutes claim -> claim.replyTo().tell(startup.isLoading() ? starting() : names.claimRoutes(claim));
             case Admit admit -> admit.replyTo().tell(startup.isLoading() ? starting() : names.admit(admit.growth()));
             case Withdraw withdraw -> names.withdraw(withdraw);
+            case ListCustomHosts list -> list.replyTo().tell(startup.isLoading() ? starting() : names.customHosts());
             case ListHoldings list -> list.replyTo().tell(
                     startup.isLoading() ? starting() : new ControllerReply.Holdings(names.holdings(list.packageDigest())));
             case UpdateAnswered answered -> {

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.controller;
 
+import io.lazuli.fabric.api.CustomHost;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
@@ -32,6 +33,8 @@ public sealed interface ControllerReply extends WireMessage {
     }
 
     record Holdings(List<Holding> holdings) implements ControllerReply {}
+
+    record CustomHosts(List<CustomHost> hosts) implements ControllerReply {}
 
     record WorkListed(List<Work> work) implements ControllerReply {}
 

@@ -129,6 +129,10 @@ final class Names {
                 .map(ProjectAdmission::holding).toList()).orElseGet(() -> shares.holdings(fleet.deployments(), clock.nanos()));
     }
 
+    ControllerReply customHosts() {
+        return new ControllerReply.CustomHosts(shares.customHosts(fleet.deployments(), clock.nanos()));
+    }
+
     ControllerReply claimRoutes(Controller.ClaimRoutes claim) {
         return claim(claim.name(), claim.webRoles())
                 .map(ControllerReply.class::cast).orElseGet(ControllerReply.Acknowledged::new);

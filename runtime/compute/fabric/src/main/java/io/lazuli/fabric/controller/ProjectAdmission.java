@@ -1,6 +1,7 @@
 package io.lazuli.fabric.controller;
 
 import io.lazuli.api.Resource;
+import io.lazuli.fabric.api.CustomHost;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.api.Holding.ClaimState;
@@ -11,6 +12,7 @@ import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.Footprint;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.volume.VolumeShares;
+import io.lazuli.host.Route;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,7 +32,11 @@ final class ProjectAdmission {
 
     static final int MAX_CLAIMS = 1_000;
 
-    private record Share(String deployment, Footprint footprint) {}
+    private record Share(String deployment, Footprint footprint) {
+        Stream<CustomHost> customHosts() {
+            return footprint.customHosts().stream().sorted().map(host -> new CustomHost(host, deployment, footprint.project()));
+        }
+    }
 
     private record Claim(Share share, long revision, long atNanos) {}
 
@@ -50,12 +56,9 @@ final class ProjectAdmission {
         if (claims.size() >= MAX_CLAIMS) {
             return Optional.of(new Refused(FabricErrorCode.UNAVAILABLE, "too many changes are under way; try again"));
         }
-        List<Share> others = Stream.concat(
-                        deployments.stream().map(state -> new Share(state.name(), Footprint.of(state, cloudDomain))),
-                        claims.values().stream().map(Claim::share))
-                .filter(share -> !share.deployment().equals(growth.name())).toList();
+        List<Share> others = shares(deployments).filter(share -> !share.deployment().equals(growth.name())).toList();
         Quotas quotas = growth.quotas();
-        Optional<Refused> refusal = takenHost(growth, others)
+        Optional<Refused> refusal = takenHost(growth, others).or(() -> overlappingHost(growth, others))
                 .or(() -> excess(growth, others, Footprint::instances, quotas.maxInstances(), "instances"))
                 .or(() -> excess(growth, others, Footprint::memoryMib, quotas.maxMemoryMib(), "MiB of memory"))
                 .or(() -> excessOfVolumes(growth, others));
@@ -76,6 +79,28 @@ final class ProjectAdmission {
                                 + other.footprint().project() + "', so '" + growth.name() + "' cannot have it in project '"
                                 + after.project() + "'; choose another --name or --route")))
                 .findFirst();
+    }
+
+    /** Grants keep wildcards apart from the hosts of others. This also holds while a grant changes, and if one is lost. */
+    private static Optional<Refused> overlappingHost(Controller.Growth growth, List<Share> others) {
+        String project = growth.after().project();
+        List<String> added = growth.after().customHostsAddedTo(growth.before());
+        return others.stream().flatMap(Share::customHosts).filter(other -> !other.project().equals(project))
+                .flatMap(other -> added.stream().filter(host -> Route.overlap(host, other.host()))
+                        .map(host -> new Refused(FabricErrorCode.ROUTE_TAKEN, other.host() + " belongs to project '"
+                                + other.project() + "', so '" + growth.name() + "' cannot have " + host + " in project '"
+                                + project + "'; choose another --route")))
+                .findFirst();
+    }
+
+    List<CustomHost> customHosts(Collection<DeploymentState> deployments, long nowNanos) {
+        expire(nowNanos);
+        return shares(deployments).flatMap(Share::customHosts).distinct().toList();
+    }
+
+    private Stream<Share> shares(Collection<DeploymentState> deployments) {
+        return Stream.concat(deployments.stream().map(state -> new Share(state.name(), Footprint.of(state, cloudDomain))),
+                claims.values().stream().map(Claim::share));
     }
 
     private static Optional<Refused> excess(

@@ -19,17 +19,36 @@ import java.util.stream.Stream;
  * no swap and no way back makes it grow, so only the requests of people and of the scaler need to be admitted.
  *
  * @param memoryMib the memory of each instance's role, added up
+ * @param customHosts those of the hosts that are no default names, with wildcards
  */
-public record Footprint(Tenancy tenancy, int instances, long memoryMib, Set<String> hosts, List<VolumeShare> volumes) {
+public record Footprint(Tenancy tenancy, int instances, long memoryMib, Set<String> hosts, List<VolumeShare> volumes,
+        Set<String> customHosts) {
 
     public Footprint {
         // A node of an earlier version sends none.
         volumes = volumes == null ? List.of() : List.copyOf(volumes);
+        customHosts = customHosts == null ? Set.of() : Set.copyOf(customHosts);
     }
 
     public static Footprint of(DeploymentState state, String cloudDomain) {
         return new Footprint(state.tenancy(), instances(state), memoryMib(state),
-                routes(state, cloudDomain).stream().map(Route::host).collect(Collectors.toUnmodifiableSet()), volumes(state));
+                routes(state, cloudDomain).stream().map(Route::host).collect(Collectors.toUnmodifiableSet()), volumes(state),
+                state.allVersions().filter(version -> state.tenure().held())
+                        .flatMap(version -> customHosts(version.webRoles(state.name(), state.tenancy()), cloudDomain))
+                        .collect(Collectors.toSet()));
+    }
+
+    private static Stream<String> customHosts(List<WebRoleInfo> roles, String cloudDomain) {
+        Set<String> defaults = roles.stream().flatMap(role -> Stream.of(role.deployment(), role.label()))
+                .map(label -> label + "." + cloudDomain).collect(Collectors.toSet());
+        return roles.stream().flatMap(role -> role.routes().stream()).map(Route::host)
+                .filter(host -> !host.isEmpty() && !defaults.contains(host));
+    }
+
+    /** The custom hosts that the deployment did not have in this project before, sorted. */
+    public List<String> customHostsAddedTo(Footprint before) {
+        Set<String> had = before.within(project()).customHosts;
+        return customHosts.stream().filter(host -> !had.contains(host)).sorted().toList();
     }
 
     /** They count also while the deployment is stopped. */
@@ -86,6 +105,6 @@ public record Footprint(Tenancy tenancy, int instances, long memoryMib, Set<Stri
 
     /** What of it the project has. */
     public Footprint within(String project) {
-        return project().equals(project) ? this : new Footprint(tenancy, 0, 0, Set.of(), List.of());
+        return project().equals(project) ? this : new Footprint(tenancy, 0, 0, Set.of(), List.of(), Set.of());
     }
 }

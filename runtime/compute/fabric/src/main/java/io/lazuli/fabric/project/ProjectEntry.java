@@ -6,6 +6,8 @@ import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.Quotas;
 import io.lazuli.host.Tenancy;
 import io.lazuli.service.network.ProjectNetwork;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What is stored of one project.
@@ -20,10 +22,11 @@ import io.lazuli.service.network.ProjectNetwork;
  * @param creation names the request that has created it; empty if that is not known
  * @param network whether each of its sandboxes has a network of its own
  * @param rules of that network; they are kept while it is off
+ * @param wildcards that are granted to it, such as {@code *.example.org}; sorted
  */
 public record ProjectEntry(
         String name, String account, boolean sandbox, Quotas quotas, long createdAtMillis, Phase phase, String removal,
-        String creation, boolean network, ProjectNetwork rules) {
+        String creation, boolean network, ProjectNetwork rules, List<String> wildcards) {
 
     /** The default project until somebody changes it. */
     public static final ProjectEntry DEFAULT = open(Resource.DEFAULT_PROJECT, "", false, Quotas.NONE, 0);
@@ -33,7 +36,7 @@ public record ProjectEntry(
 
     public static ProjectEntry open(String name, String account, boolean sandbox, Quotas quotas, long createdAtMillis) {
         return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, Phase.OPEN, "", "", false,
-                ProjectNetwork.DEFAULT);
+                ProjectNetwork.DEFAULT, List.of());
     }
 
     public Tenancy tenancy() {
@@ -41,26 +44,44 @@ public record ProjectEntry(
     }
 
     public ProjectEntry createdBy(String request) {
-        return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, phase, removal, request, network, rules);
+        return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, phase, removal, request, network, rules,
+                wildcards);
     }
 
     ProjectEntry in(Phase other, String byRemoval) {
-        return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, other, byRemoval, creation, network, rules);
+        return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, other, byRemoval, creation, network, rules,
+                wildcards);
     }
 
     /** The network ends with the sandbox. */
     public ProjectEntry with(boolean otherSandbox, Quotas otherQuotas) {
         return new ProjectEntry(name, account, otherSandbox, otherQuotas, createdAtMillis, phase, removal, creation,
-                network && otherSandbox, rules);
+                network && otherSandbox, rules, wildcards);
     }
 
     /** A network brings the sandbox. */
     public ProjectEntry withNetwork(boolean on) {
-        return new ProjectEntry(name, account, sandbox || on, quotas, createdAtMillis, phase, removal, creation, on, rules);
+        return new ProjectEntry(name, account, sandbox || on, quotas, createdAtMillis, phase, removal, creation, on, rules,
+                wildcards);
     }
 
     public ProjectEntry withRules(ProjectNetwork others) {
-        return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, phase, removal, creation, network, others);
+        return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, phase, removal, creation, network, others,
+                wildcards);
+    }
+
+    /** Adds to those that it has. */
+    public ProjectEntry granted(List<String> more) {
+        return withWildcards(Stream.concat(wildcards.stream(), more.stream()));
+    }
+
+    public ProjectEntry revoked(List<String> ended) {
+        return withWildcards(wildcards.stream().filter(wildcard -> !ended.contains(wildcard)));
+    }
+
+    private ProjectEntry withWildcards(Stream<String> others) {
+        return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, phase, removal, creation, network, rules,
+                others.distinct().sorted().toList());
     }
 
     /** Whether storing it needs the format level {@code NETWORKS}. */

@@ -27,6 +27,11 @@ public interface ProjectService {
 
     CompletionStage<Void> remove(String project, boolean deleteData);
 
+    /** The result is warnings for people. */
+    CompletionStage<List<String>> grantWildcard(String project, String wildcard);
+
+    CompletionStage<Void> revokeWildcard(String project, String wildcard);
+
     CompletionStage<ProjectApi.Moved> moveDeployment(String name, String to);
 
     CompletionStage<ProjectApi.Moved> moveAccount(String name, String to);

@@ -12,6 +12,7 @@ import io.lazuli.fabric.project.ProjectEntry.Phase;
 import io.lazuli.service.network.NetworkPolicy;
 import io.lazuli.service.network.ProjectNetwork;
 import io.lazuli.service.network.ProjectNetwork.SharedPort;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -86,16 +87,19 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries, CloudNetwork
         if (entry.hasNetworkSettings()) {
             json.set("network", NetworkJson.json(entry.rules()).put("on", entry.network()));
         }
+        entry.wildcards().forEach(wildcard -> json.withArray("wildcards").add(wildcard));
         return json;
     }
 
     public static ProjectEntry entry(String name, JsonNode json) {
         boolean network = json.path("network").path("on").asBoolean();
+        List<String> wildcards = new ArrayList<>();
+        json.path("wildcards").forEach(wildcard -> wildcards.add(wildcard.asText()));
         return ProjectEntry.open(name, json.required("account").asText(), network || json.required("sandbox").asBoolean(),
                 new Quotas(json.required("maxInstances").asInt(), json.required("maxMemoryMib").asLong(),
                         json.path("maxVolumesMib").asLong()),
                 json.required("createdAtMillis").asLong())
-                .withNetwork(network).withRules(NetworkJson.rules(json.path("network")));
+                .withNetwork(network).withRules(NetworkJson.rules(json.path("network"))).granted(wildcards);
     }
 
     public NetworkPolicy networkPolicy() {
@@ -194,6 +198,7 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries, CloudNetwork
     }
 
     private ProjectTable with(ProjectEntry entry) {
+        WildcardRules.requireGrantable(this, entry);
         SortedMap<String, ProjectEntry> changed = new TreeMap<>(entries);
         changed.put(entry.name(), entry);
         requireAtMost(MAX_SHARED_PORTS, "shared ports", changed.values(), rules -> rules.shared().size());

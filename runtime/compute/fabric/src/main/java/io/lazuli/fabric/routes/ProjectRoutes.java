@@ -3,9 +3,11 @@ package io.lazuli.fabric.routes;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Call;
 import io.lazuli.api.Empty;
+import io.lazuli.api.Resource;
 import io.lazuli.api.Routes;
 import io.lazuli.api.project.ProjectApi;
 import io.lazuli.fabric.project.ProjectService;
+import io.lazuli.fabric.project.WildcardRules;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -33,6 +35,10 @@ public record ProjectRoutes(ProjectService projects) {
             call.note(request.deleteData() ? "with its data" : "");
             return projects.remove(request.project(), request.deleteData()).thenApply(Empty::after);
         });
+        routes.serve(ProjectApi.GRANT_WILDCARD, (request, call) ->
+                changed(request.project(), projects.grantWildcard(request.project(), wildcard(request, call))));
+        routes.serve(ProjectApi.REVOKE_WILDCARD, (request, call) -> changed(request.project(),
+                projects.revokeWildcard(request.project(), wildcard(request, call)).thenApply(revoked -> List.of())));
         routes.serve(ProjectApi.MOVE_DEPLOYMENT,
                 (request, call) -> projects.on(call).moveDeployment(request.name(), target(request.to(), call)));
         routes.serve(ProjectApi.MOVE_ACCOUNT,
@@ -49,6 +55,13 @@ public record ProjectRoutes(ProjectService projects) {
             throw ApiException.invalid("a project needs the sandbox to have its own network");
         }
         return network == null ? "" : " network " + network;
+    }
+
+    private static String wildcard(ProjectApi.OfWildcard request, Call call) {
+        String wildcard = WildcardRules.parse(request.domain());
+        call.actsOn(Resource.project(request.project()), request.project());
+        call.note(wildcard);
+        return wildcard;
     }
 
     private static String target(String to, Call call) {

@@ -278,7 +278,7 @@ public final class RouteTable {
 
     /** A wildcard is listed as it is written: {@code *.example.org}. */
     public Set<String> hosts() {
-        return Set.copyOf(entriesByHost.keySet());
+        return Collections.unmodifiableSet(entriesByHost.keySet());
     }
 
     /** Sorted by name. */

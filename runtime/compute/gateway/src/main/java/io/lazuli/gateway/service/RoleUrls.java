@@ -5,7 +5,10 @@ import io.lazuli.host.Route;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.net.tls.TlsMode;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The addresses of a web role that people are told. Names below {@code localhost} lead only to a node at the usual loopback. */
 record RoleUrls(GatewayLocation place, TlsMode tls) {
@@ -14,11 +17,17 @@ record RoleUrls(GatewayLocation place, TlsMode tls) {
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
 
+    /** Wildcards keep their star and come last, so the first address can always be opened. */
     List<String> of(WebRoleInfo role) {
         if (!role.exposure().isRouted()) {
             return List.of();
         }
-        List<Route> all = role.allRoutes(place.cloudDomain());
+        Map<Boolean, List<Route>> byWildcard =
+                role.allRoutes(place.cloudDomain()).stream().collect(Collectors.partitioningBy(Route::isWildcard));
+        return Stream.concat(exactUrls(role, byWildcard.get(false)).stream(), urls(byWildcard.get(true)).stream()).toList();
+    }
+
+    private List<String> exactUrls(WebRoleInfo role, List<Route> all) {
         List<Route> named = all.stream().filter(route -> !route.host().endsWith("." + WebRoleInfo.LOCAL_DOMAIN)).toList();
         // No path leads to a staged version, so its name is the only way to it.
         if (place.development() || LOCAL_HOSTS.contains(place.host()) || (named.isEmpty() && role.staged())) {

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 final class HealthCheck {
 
     private static final HealthStatuses DEFAULT_STATUSES = HealthStatuses.parse("200-399");
-    /** Of one check, beside the address. A role has up to 16 routes and its default names. */
+    /** Of one check, beside the address. They are those of up to 16 routes, and the default names. */
     private static final int MAX_NAMES = 24;
 
     /** @param host empty for the instance's address */

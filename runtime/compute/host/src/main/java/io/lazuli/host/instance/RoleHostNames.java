@@ -6,6 +6,7 @@ import io.lazuli.host.PrivateName;
 import io.lazuli.host.Route;
 import io.lazuli.host.WebCatalog;
 import io.lazuli.host.WebRoleInfo;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
 public final class RoleHostNames {
 
     private static final String DOMAIN_KEY = "lazuli.cloud.domain";
+    /** Stands for the star of a wildcard route. */
+    private static final String WILDCARD_LABEL = "lazuli-health";
 
     private final String cloudDomain;
     private volatile WebCatalog catalog = WebCatalog.UNKNOWN;
@@ -27,16 +30,17 @@ public final class RoleHostNames {
         catalog = newer;
     }
 
-    /** Those of routes come first. A staged instance also gets the names that it has after the swap. */
+    /** Exact routes come first, and wildcards last. A staged instance also gets the names that it has after the swap. */
     List<String> of(InstanceSpec spec) {
         WebRoleInfo own = new WebRoleInfo(spec.key().deployment(), spec.key().role(), spec.options().routes(), "");
         List<WebRoleInfo> versions = Stream.concat(catalog.roles().stream()
                 .filter(role -> role.deployment().equals(own.deployment()) && role.role().equals(own.role())), Stream.of(own))
                 .toList();
-        Stream<String> routed = Stream.concat(
-                        versions.stream().flatMap(role -> role.routes().stream()),
-                        versions.stream().flatMap(role -> role.allRoutes(cloudDomain).stream()))
-                .map(Route::host).filter(host -> !host.isEmpty()).distinct();
+        List<Route> first = versions.stream().flatMap(role -> role.routes().stream().limit(Route.MAX_PER_INSTANCE)).toList();
+        Stream<Route> defaults = versions.stream()
+                .flatMap(role -> role.allRoutes(cloudDomain).stream().filter(route -> !role.routes().contains(route)));
+        Stream<String> routed = Stream.concat(first.stream(), defaults).sorted(Comparator.comparing(Route::isWildcard))
+                .map(route -> route.host().replace("*", WILDCARD_LABEL)).filter(host -> !host.isEmpty()).distinct();
         return Stream.concat(routed, !spec.options().network().isPrivate() ? Stream.empty()
                 : Stream.of(PrivateName.of(own.deployment(), own.role()), own.role())).toList();
     }

@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** The projects as one node offers them. */
-record ClusterProjectService(CloudProjects projects, ProjectChanges changes, Moves moves, Caller caller)
+record ClusterProjectService(CloudProjects projects, ProjectChanges changes, Moves moves, WildcardGrants wildcards, Caller caller)
         implements ProjectService {
 
     @Override
     public ProjectService on(Call call) {
-        return new ClusterProjectService(projects, changes, moves, call.caller());
+        return new ClusterProjectService(projects, changes, moves, wildcards, call.caller());
     }
 
     @Override
@@ -55,6 +55,16 @@ record ClusterProjectService(CloudProjects projects, ProjectChanges changes, Mov
     @Override
     public CompletionStage<Void> remove(String project, boolean deleteData) {
         return changes.remove(project, deleteData);
+    }
+
+    @Override
+    public CompletionStage<List<String>> grantWildcard(String project, String wildcard) {
+        return wildcards.grant(project, wildcard);
+    }
+
+    @Override
+    public CompletionStage<Void> revokeWildcard(String project, String wildcard) {
+        return wildcards.revoke(project, wildcard);
     }
 
     @Override

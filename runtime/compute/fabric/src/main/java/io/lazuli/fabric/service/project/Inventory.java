@@ -58,7 +58,8 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
                 new ProjectApi.Quota(VolumeShares.totalMib(name, volumes, holdings), entry.quotas().maxVolumesMib());
         return Optional.of(new ProjectApi.Project(name, account, entry.sandbox(), entry.createdAtMillis(), deployments, removed,
                 ownAccounts, ownDatabases, whole ? instances : null, whole ? memoryMib : null, entry.network(),
-                whole && (volumesMib.used() > 0 || volumesMib.limit() > 0) ? volumesMib : null));
+                whole && (volumesMib.used() > 0 || volumesMib.limit() > 0) ? volumesMib : null,
+                whole && !entry.wildcards().isEmpty() ? entry.wildcards() : null));
     }
 
     /** Why the project cannot be removed, if it owns anything beside its own account. */

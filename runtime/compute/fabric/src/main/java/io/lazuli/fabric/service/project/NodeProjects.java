@@ -1,6 +1,7 @@
 package io.lazuli.fabric.service.project;
 
 import io.lazuli.api.Caller;
+import io.lazuli.api.access.IsolationApi;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.image.ImageNodes;
 import io.lazuli.api.network.NetworkApi;
@@ -13,6 +14,8 @@ import io.lazuli.fabric.routes.ProjectRoutes;
 import io.lazuli.fabric.service.ComputeNodes;
 import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.fabric.volume.VolumeLookup;
+import io.lazuli.host.CloudDomain;
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.Descriptor;
@@ -55,6 +58,8 @@ public final class NodeProjects implements Service {
         NetworkMarker marker = new NetworkMarker(node, projects.stored());
         NetworkSupport networks = new NetworkSupport(node, nodes, marker);
         ProjectChanges changes = new ProjectChanges(projects, nodes, new AccountContents(node), IsolationGaps.of(node), networks);
+        WildcardGrants wildcards =
+                new WildcardGrants(projects.stored(), fabric::customHosts, node.require(CloudDomain.class).name());
         ProjectReconciler reconciler = new ProjectReconciler(changes);
         node.provide(Projects.class, projects);
         node.provide(NetworkPolicy.Source.class, () -> projects.stored().read().thenApply(ProjectTable::networkPolicy));
@@ -69,13 +74,15 @@ public final class NodeProjects implements Service {
                 new Hooks.DiagnosisTopic(NetworkApi.TOPIC, () -> NetworkFindings.of(projects, networks)));
         node.provide(Hooks.DiagnosisTopic.class,
                 new Hooks.DiagnosisTopic(ImageNodes.TOPIC, () -> ImageNodeSurvey.of(projects, node.system())));
+        node.provide(Hooks.DiagnosisTopic.class, new Hooks.DiagnosisTopic(
+                IsolationApi.WILDCARDS_TOPIC, () -> new IsolationApi.Findings(Blocking.await(wildcards.findings()))));
         node.metrics("projects", reconciler::sample);
-        node.backup(ItemKind.PROJECT, new ProjectTransfer(projects, changes));
+        node.backup(ItemKind.PROJECT, new ProjectTransfer(projects, changes, wildcards));
         node.backup(ItemKind.NETWORK, new CloudNetworkTransfer(projects, networks));
         node.routes(routes -> {
             routes.findOwnersBy(() -> projects.ownership().thenApply(Ownership::projects));
             Moves moves = new Moves(projects, () -> node.all(Departure.class));
-            new ProjectRoutes(new ClusterProjectService(projects, changes, moves, Caller.ADMIN)).addTo(routes);
+            new ProjectRoutes(new ClusterProjectService(projects, changes, moves, wildcards, Caller.ADMIN)).addTo(routes);
             new NetworkRoutes(new ClusterNetworkService(projects, networks, Caller.ADMIN)).addTo(routes);
         });
     }

@@ -15,6 +15,7 @@ import io.lazuli.fabric.backup.FabricCalls;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.fabric.project.StoredProjects;
+import io.lazuli.fabric.project.WildcardRules;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
@@ -22,9 +23,10 @@ import io.lazuli.service.network.ProjectNetwork;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Projects, each an item without entries. The default project has one only if it was changed. */
-record ProjectTransfer(CloudProjects projects, ProjectChanges changes) implements ItemTransfer {
+record ProjectTransfer(CloudProjects projects, ProjectChanges changes, WildcardGrants wildcards) implements ItemTransfer {
 
     private static final int PAGE_PROJECTS = 100;
 
@@ -84,6 +86,9 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes) implement
             FabricCalls.await(changes.networks().requireLevel());
         }
         ProjectTable table = FabricCalls.await(projects.table().thenApply(now -> restored(now, saved, options)));
+        if (getsWildcards(saved, options)) {
+            FabricCalls.await(wildcards.requireFree(saved.name(), saved.wildcards()));
+        }
         if (table.get(saved.name()).sandbox()) {
             FabricCalls.await(projects.inventory().thenAccept(inventory -> inventory.requireSandboxable(saved.name())));
         }
@@ -111,16 +116,23 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes) implement
     @Override
     public void finish(String handle, Item item, RestoreOptions options) {
         ProjectEntry saved = entry(item);
-        FabricCalls.await(projects.stored().change(table -> restored(table, saved, options)));
+        UnaryOperator<ProjectTable> restore = table -> restored(table, saved, options);
+        FabricCalls.await(getsWildcards(saved, options) ? wildcards.grantBy(restore, saved.name(), saved.wildcards())
+                : projects.stored().change(restore));
         if (saved.hasNetworkSettings()) {
             FabricCalls.await(changes.networks().noteUse().thenCompose(noted -> changes.networks().apply())
                     .thenCompose(applied -> projects.inventory()).thenCompose(inventory -> changes.align(inventory, Set.of())));
         }
     }
 
+    private boolean getsWildcards(ProjectEntry saved, RestoreOptions options) {
+        return !saved.wildcards().isEmpty()
+                && (options.replace() || present(FabricCalls.await(projects.table()), saved.name()).isEmpty());
+    }
+
     /**
-     * A project that exists keeps its account, and also its settings unless they are to be replaced. It never loses its sandbox
-     * or its network, which also hold code that the backup does not know.
+     * A project that exists keeps its account, and also its settings unless they are to be replaced. It never loses its sandbox,
+     * its network or a wildcard, which also serve code that the backup does not know.
      */
     private static ProjectTable restored(ProjectTable table, ProjectEntry saved, RestoreOptions options) {
         if (table.find(saved.name()).isEmpty()) {
@@ -144,7 +156,7 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes) implement
 
     private static ProjectEntry replaced(ProjectEntry entry, ProjectEntry saved) {
         return entry.with(entry.sandbox() || saved.sandbox(), saved.quotas()).withNetwork(entry.network() || saved.network())
-                .withRules(rules(entry.rules(), saved.rules()));
+                .withRules(rules(entry.rules(), saved.rules())).granted(saved.wildcards());
     }
 
     @Override
@@ -155,6 +167,6 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes) implement
         if (!entry.name().equals(Resource.DEFAULT_PROJECT)) {
             Name.ACCOUNT.checked(entry.account());
         }
-        return entry;
+        return entry.revoked(entry.wildcards()).granted(entry.wildcards().stream().map(WildcardRules::parse).toList());
     }
 }

@@ -10,6 +10,7 @@ import {
 } from './parts.js';
 import { isAsleep, scalingCards, setRule } from './scaling.js';
 
+const UNFOLDED_ADDRESSES = 6;
 export async function instancesTab(view, live) {
   const logsHref = instance => deploymentHref(live.name, { tab: 'logs', instance: instanceName(instance) });
   const roles = table({
@@ -22,7 +23,7 @@ export async function instancesTab(view, live) {
       },
       { title: 'Kind', cell: roleKind },
       { title: 'Ready', class: 'nowrap', cell: readyText },
-      { title: 'Addresses', cell: ({ urls }) => urls?.length ? h('div', urls.map(url => h('div', address(url)))) : '–' },
+      { title: 'Addresses', cell: ({ urls }) => urls?.length ? addresses(urls) : '–' },
       {
         actions: true,
         cell: ({ name, kind, scaling }) => kind === 'job'
@@ -108,3 +109,10 @@ const use = ({ residentBytes, sharedBy }, text, what) => residentBytes === undef
 
 const lastError = ({ state, lastError: text }) => text
   && h('div', { class: 'muted small wrap instance-error' }, state === 'Ready' && 'Last error: ', text);
+
+/** A role can have hundreds of addresses, so all but the first few are folded. */
+function addresses(urls) {
+  const lines = urls.map(url => h('div', address(url)));
+  const rest = lines.splice(UNFOLDED_ADDRESSES);
+  return h('div', lines, rest.length > 0 && h('details', h('summary', `${rest.length} more`), rest));
+}

@@ -84,6 +84,22 @@ export const changeProject = async project => done(`Changed ${project.name}`, aw
   }),
 }));
 
+export const grantWildcard = async project => done(`Granted a wildcard to ${project}`, await formDialog({
+  title: `Grant a wildcard to ${project}`, submit: 'Grant',
+  fields: [field({
+    label: 'Wildcard', name: 'wildcard', required: true, maxlength: 253, autofocus: true, placeholder: '*.example.org',
+    hint: 'Other projects can then add no route below its domain.',
+  })],
+  // With the star, no text is a segment of dots, which would change the path.
+  onsubmit: ({ wildcard }) => api.put(path`/projects/${project}/wildcards/${wildcard.trim().replace(/^(\*\.)?/, '*.')}`),
+}));
+
+export const revokeWildcard = async (project, wildcard) => done(`Revoked ${wildcard}`, await formDialog({
+  title: `Revoke ${wildcard}?`, submit: 'Revoke',
+  fields: [h('p', `Every project can then add routes below its domain. No deployment of ${project} may have a route on it.`)],
+  onsubmit: () => api.delete(path`/projects/${project}/wildcards/${wildcard}`),
+}));
+
 export const otherOwnedProjects = from => projectsWith('owner').filter(name => name !== from);
 
 /** `kind` is 'deployment' or 'account'. */

@@ -8,13 +8,17 @@ import {
   badge, button, card, emptyState, formatBytes, formatNumber, h, pageHeader, patch, stat, stats, timeAgo, troubleBox,
 } from '../../ui/index.js';
 import { pagedTable } from '../../ui/paged-table.js';
-import { changeProject, createProject, move, otherOwnedProjects, purge, removeProject } from './dialogs.js';
+import {
+  changeProject, createProject, grantWildcard, move, otherOwnedProjects, purge, removeProject, revokeWildcard,
+} from './dialogs.js';
 import { networkBadge, networkCards } from './network.js';
 import { projectLink } from './parts.js';
 
 const POLL_MILLIS = 5000;
 const NEARLY_FULL = 0.9;
-const KINDS = { deployment: 'Deployment', account: 'Account', database: 'Database', removed: 'Removed deployment' };
+const KINDS = {
+  deployment: 'Deployment', account: 'Account', database: 'Database', removed: 'Removed deployment', wildcard: 'Wildcard',
+};
 
 export const routes = { '/projects': showProjects, '/projects/:name': showProject };
 
@@ -71,17 +75,19 @@ async function showProject(view) {
     columns: [
       {
         title: 'Name',
-        cell: row => row.kind === 'removed' ? h('span', { class: 'wrap' }, row.name)
+        cell: row => row.kind === 'removed' || row.kind === 'wildcard' ? h('span', { class: 'wrap' }, row.name)
           : h('a', { class: 'wrap', href: href([row.kind === 'account' ? 'storage' : `${row.kind}s`, row.name]) }, row.name),
       },
       {
         title: 'Kind', class: 'wide',
         cell: row => [KINDS[row.kind], h('span', { class: 'muted' },
-          row.own && ', which its roles get', row.kind === 'removed' && ', whose name it keeps')],
+          row.own && ', which its roles get', row.kind === 'removed' && ', whose name it keeps',
+          row.kind === 'wildcard' && ', below which only it may have routes')],
       },
       {
         actions: true,
         cell: row => owner && (row.kind === 'removed' ? action('Purge', row, () => purge(row.name))
+          : row.kind === 'wildcard' ? mayInCloud('owner') && action('Revoke', row, () => revokeWildcard(name, row.name))
           : !row.own && row.kind !== 'database' && otherOwnedProjects(name).length > 0
             && action('Move', row, () => move(row.kind, row.name, name))),
       },
@@ -100,6 +106,7 @@ async function showProject(view) {
       ...project.deployments.map(one => ({ kind: 'deployment', name: one })),
       ...project.accounts.map(one => ({ kind: 'account', name: one, own: one === project.account })),
       ...(project.databases ?? []).map(one => ({ kind: 'database', name: one })),
+      ...(project.wildcards ?? []).map(one => ({ kind: 'wildcard', name: one })),
       ...project.removedDeployments.map(one => ({ kind: 'removed', name: one })),
     ]);
     await network.read(project);
@@ -112,6 +119,8 @@ async function showProject(view) {
     owner && name !== DEFAULT_PROJECT && button('Remove', {
       icon: 'trash', onclick: detached(async () => await removeProject(project) && navigate(href(['projects']))),
     }),
+    mayInCloud('owner')
+      && button('Grant a wildcard', { icon: 'link', onclick: detached(() => grantWildcard(name).then(refresh)) }),
     mayInCloud('owner')
       && button('Isolation and quotas', { icon: 'settings', onclick: detached(() => changeProject(project).then(refresh)) }),
   ];
