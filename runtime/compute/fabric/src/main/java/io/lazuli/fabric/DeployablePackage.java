@@ -133,7 +133,7 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
-        if (hasGatewayKeys()) {
+        if (hasGatewayKeys() || routesNeedGatewayLevel()) {
             return FormatLevel.GATEWAY;
         }
         if (roles.stream().anyMatch(role -> !role.options().image().equals(ImageOptions.NONE))
@@ -208,6 +208,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
         if (hasGatewayKeys()) {
             return "the keys for the gateway, such as protocol and compression, which need format level " + FormatLevel.GATEWAY;
         }
+        if (routesNeedGatewayLevel()) {
+            return Route.OF_GATEWAY_LEVEL + ", which need format level " + FormatLevel.GATEWAY;
+        }
         if (formatLevel() == FormatLevel.IMAGES) {
             return "images and the keys depends-on and starts-after, which need format level " + FormatLevel.IMAGES;
         }
@@ -249,6 +252,10 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
         }
         return formatLevel() == FormatLevel.WORKFLOWS
                 ? "roles of kind workflow, which need format level " + FormatLevel.WORKFLOWS : "what this package uses";
+    }
+
+    private boolean routesNeedGatewayLevel() {
+        return roles.stream().anyMatch(role -> Route.needGatewayLevel(role.options().routes()));
     }
 
     static void checkRoutes(List<WebRoleInfo> webRoles, Set<String> routedRoles) {

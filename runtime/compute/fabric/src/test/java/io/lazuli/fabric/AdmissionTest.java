@@ -35,6 +35,7 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
 import io.lazuli.host.Tenancy;
+import io.lazuli.kernel.FormatLevel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -42,13 +43,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The rules of projects for one deployment, from the admission to the entity's stored state. */
 class AdmissionTest {
 
     private static final ProjectEntry OPEN = ProjectEntry.open("open", "open", false, new Quotas(9, 0), 1);
-    private static final ProjectEntry BOXED = ProjectEntry.open("boxed", "boxed", true, Quotas.NONE, 1);
+    private static final ProjectEntry BOXED =
+            ProjectEntry.open("boxed", "boxed", true, Quotas.NONE, 1).granted(List.of("*.boxed.test"));
     private static final ProjectTable PROJECTS =
             new ProjectTable(new TreeMap<>(Map.of("default", ProjectEntry.DEFAULT, "open", OPEN, "boxed", BOXED)));
     private static final DeploymentState FREE = DeploymentState.absent("shop");
@@ -180,6 +184,47 @@ class AdmissionTest {
         byte[] stored = "{\"atMillis\":7,\"project\":\"boxed\",\"account\":\"boxed\",\"sandbox\":true}"
                 .getBytes(StandardCharsets.UTF_8);
         assertEquals(new DeploymentEvent.TenancyChanged(BOXED.tenancy(), 7), SERIALIZER.fromBinary(stored, "tenancy-changed/1"));
+    }
+
+    @Test
+    void aWildcardNeedsItsGrantOnEveryWayInAlsoFromAnOwner() {
+        RoleSpec wild = routed("*.other.test");
+        DeploymentState plain = after(FREE, deploy(WEB), TEAM);
+
+        assertRefused(FabricErrorCode.WILDCARD_NOT_GRANTED, FREE, deploy(wild), Requester.CLOUD);
+        assertRefused(FabricErrorCode.WILDCARD_NOT_GRANTED, FREE, deploy(routed("*.deeper.boxed.test")),
+                Requester.within("boxed"));
+        for (Cause cause : List.of(Cause.DEPLOY, Cause.SET, Cause.ROLLBACK, Cause.STAGE)) {
+            assertRefused(FabricErrorCode.WILDCARD_NOT_GRANTED, plain, update(plain, cause, wild), Requester.CLOUD);
+        }
+    }
+
+    @Test
+    void noRouteBelowAGrantComesIntoAnotherProject() {
+        for (String route : List.of("*.boxed.test/api", "a.boxed.test", "a.b.boxed.test/c")) {
+            assertRefused(FabricErrorCode.ROUTE_TAKEN, FREE, deploy(routed(route)), Requester.CLOUD);
+            DeploymentState granted = after(FREE, deploy(routed(route)), Requester.within("boxed"));
+            assertRefused(FabricErrorCode.ROUTE_TAKEN, granted, moveTo(OPEN), Requester.CLOUD);
+            assertEquals(Set.of(), Footprint.of(ended(granted, Disposal.DELETE), "").customHosts());
+        }
+        DeploymentState beside = after(FREE, deploy(routed("boxed.test", "unboxed.test", "shop.cloud.test/a", "/b")), TEAM);
+        assertEquals(Set.of("boxed.test", "unboxed.test"), Footprint.of(beside, "cloud.test").customHosts());
+    }
+
+    @Test
+    void manyRoutesAndWildcardsWaitForAllNodesAndDoNotTravelWithEachInstance() {
+        RoleSpec many = routed(IntStream.range(0, Route.MAX_PER_ROLE).mapToObj(i -> "/p" + i).toArray(String[]::new));
+
+        for (RoleSpec role : List.of(many, routed("*.boxed.test"))) {
+            assertEquals(FormatLevel.GATEWAY, new DeployablePackage(Samples.DIGEST, List.of(role), Overrides.NONE).formatLevel());
+        }
+        assertEquals(Route.MAX_PER_INSTANCE,
+                after(FREE, deploy(many), TEAM).desiredInstances().getFirst().options().routes().size());
+    }
+
+    private static RoleSpec routed(String... routes) {
+        return new RoleSpec("web", RoleKind.WEB, "", Isolation.PROCESS, 128, 1, Map.of(), 1,
+                WEB.options().withRoutes(Stream.of(routes).map(Route::parse).toList()));
     }
 
     private static DeploymentRequest deploy(RoleSpec role) {

@@ -20,6 +20,8 @@ public record Route(String host, String pathPrefix) {
     public static final String ALL_PATHS = "/";
     /** Tells a static site the prefix of the route that took a request. */
     public static final String PREFIX_HEADER = "X-Forwarded-Route";
+    /** What {@link #needGatewayLevel} looks for, for people. */
+    public static final String OF_GATEWAY_LEVEL = "wildcard routes and more than 16 routes for a role";
 
     /** What nodes before the format level {@code GATEWAY} allow. */
     private static final int EARLIER_MAX_PER_ROLE = 16;

@@ -594,6 +594,8 @@ public final class AdminClient {
         String message = error.message();
         if (message.isEmpty()) {
             message = body.path("reasons").isArray() ? "not ready: " + reasons(Reply.read(body, StatusApi.READY.reply()).value())
+                    : status == HttpURLConnection.HTTP_REQ_TOO_LONG
+                    ? "the options are too long for one request; put long lists of routes or settings into service.conf"
                     : "the cloud answered with HTTP status " + status;
         }
         return new AdminException(status, error.code().isEmpty() ? "HTTP" + status : error.code(), message);

@@ -64,7 +64,7 @@ class AccessRulesTest {
     }
 
     private static Project project(String name, boolean sandbox) {
-        return new Project(name, name, sandbox, 0, List.of(), List.of(), List.of(), List.of(), null, null, false, null);
+        return new Project(name, name, sandbox, 0, List.of(), List.of(), List.of(), List.of(), null, null, false, null, null);
     }
 
     private static Token token(String name, int madeDay, int endDay) {

@@ -4,6 +4,7 @@ import static io.lazuli.fabric.packages.StorageCalls.retrying;
 
 import io.lazuli.host.PageContent;
 import io.lazuli.host.PageFile;
+import io.lazuli.host.Route;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageDescription;
 import io.lazuli.host.packages.PackageManifest;
@@ -116,6 +117,10 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
         PackageDescription description = RolePackage.describe(jar);
         if (formatLevel.getAsInt() < FormatLevel.APPLICATIONS) {
             refuseNewKind(jar, description);
+        }
+        if (formatLevel.getAsInt() < FormatLevel.GATEWAY
+                && description.manifest().roles().stream().anyMatch(role -> Route.needGatewayLevel(role.options().routes()))) {
+            require(FormatLevel.GATEWAY, Route.OF_GATEWAY_LEVEL);
         }
         if (formatLevel.getAsInt() < FormatLevel.SCALING && RoleQuantities.hasSizing(description.serviceConf())) {
             require(FormatLevel.SCALING, "the keys scale, resources and rebalance");

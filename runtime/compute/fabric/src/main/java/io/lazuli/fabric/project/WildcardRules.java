@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class WildcardRules {
 
     /** Of all projects together. Each takes up to 256 bytes of their one document. */
-    static final int MAX_GRANTS = 500;
+    static final int MAX_GRANTS = 250;
 
     private record Grant(String wildcard, String project) {}
 

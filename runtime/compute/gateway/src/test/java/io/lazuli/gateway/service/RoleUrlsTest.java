@@ -3,6 +3,7 @@ package io.lazuli.gateway.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.gateway.GatewayLocation;
+import io.lazuli.host.Route;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.net.tls.TlsMode;
 import java.util.List;
@@ -23,6 +24,15 @@ class RoleUrlsTest {
         assertEquals(List.of("https://shop.example.org:10088/"), urls("192.0.2.1", "example.org"));
         assertEquals(List.of("https://192.0.2.1:10088/.lazuli/roles/shop/web/"), urls("192.0.2.1", ""));
         assertEquals(List.of("https://[2001:db8::1]:10088/.lazuli/roles/shop/web/"), urls("2001:db8::1", ""));
+    }
+
+    @Test
+    void aWildcardComesAfterAnAddressThatCanBeOpened() {
+        GatewayLocation place = new GatewayLocation("node-1", "0", "192.0.2.1", "192.0.2.1", 443, 0, "", false);
+        WebRoleInfo role = new WebRoleInfo("shop", "web", List.of(Route.parse("*.example.org")), "");
+
+        assertEquals(List.of("https://192.0.2.1/.lazuli/roles/shop/web/", "https://*.example.org/"),
+                new RoleUrls(place, TlsMode.REQUIRED).of(role));
     }
 
     private static List<String> urls(String host, String domain) {

@@ -16,6 +16,7 @@ abstract class TeamTests extends ConsoleTests {
     @Test
     void anOwnerSetsUpAProjectWhoseReaderMeetsNoRefusal() {
         createAndChooseAProject();
+        grantAndRevokeAWildcard();
         setAndRevealASecret();
         String token = createAReadersToken();
         grantAndMoveAnAccount();
@@ -42,6 +43,20 @@ abstract class TeamTests extends ConsoleTests {
         page.getByLabel("Project shown").selectOption("garden");
         assertThat(row("devstoreaccount1")).hasCount(0);
         assertThat(row("garden")).isVisible();
+    }
+
+    private void grantAndRevokeAWildcard() {
+        open("/projects/garden");
+        button("Grant a wildcard").click();
+        dialog().locator("input[name=wildcard]").fill("*.beds.test");
+        dialogButton("Grant").click();
+        assertThat(dialog()).containsText("must lead to this cloud");
+        page.keyboard().press("Escape");
+        button("Revoke *.beds.test").click();
+        dialogButton("Revoke").click();
+        assertThat(toasts()).containsText("Revoked *.beds.test");
+        assertThat(row("*.beds.test")).hasCount(0);
+        open("/storage");
     }
 
     private void setAndRevealASecret() {

@@ -117,8 +117,11 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes, WildcardG
     public void finish(String handle, Item item, RestoreOptions options) {
         ProjectEntry saved = entry(item);
         UnaryOperator<ProjectTable> restore = table -> restored(table, saved, options);
-        FabricCalls.await(getsWildcards(saved, options) ? wildcards.grantBy(restore, saved.name(), saved.wildcards())
-                : projects.stored().change(restore));
+        if (getsWildcards(saved, options)) {
+            FabricCalls.await(wildcards.grantBy(restore, saved.name(), saved.wildcards()));
+        } else {
+            FabricCalls.await(projects.stored().change(restore));
+        }
         if (saved.hasNetworkSettings()) {
             FabricCalls.await(changes.networks().noteUse().thenCompose(noted -> changes.networks().apply())
                     .thenCompose(applied -> projects.inventory()).thenCompose(inventory -> changes.align(inventory, Set.of())));

@@ -10,7 +10,8 @@ import {
 } from './parts.js';
 import { isAsleep, scalingCards, setRule } from './scaling.js';
 
-const UNFOLDED_ADDRESSES = 6;
+const addresses = urls => h('div', { class: 'role-addresses' }, urls.map(url => h('div', address(url))));
+
 export async function instancesTab(view, live) {
   const logsHref = instance => deploymentHref(live.name, { tab: 'logs', instance: instanceName(instance) });
   const roles = table({
@@ -109,10 +110,3 @@ const use = ({ residentBytes, sharedBy }, text, what) => residentBytes === undef
 
 const lastError = ({ state, lastError: text }) => text
   && h('div', { class: 'muted small wrap instance-error' }, state === 'Ready' && 'Last error: ', text);
-
-/** A role can have hundreds of addresses, so all but the first few are folded. */
-function addresses(urls) {
-  const lines = urls.map(url => h('div', address(url)));
-  const rest = lines.splice(UNFOLDED_ADDRESSES);
-  return h('div', lines, rest.length > 0 && h('details', h('summary', `${rest.length} more`), rest));
-}
