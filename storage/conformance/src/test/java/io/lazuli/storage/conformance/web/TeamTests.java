@@ -51,7 +51,7 @@ abstract class TeamTests extends ConsoleTests {
         dialog().locator("input[name=wildcard]").fill("*.beds.test");
         dialogButton("Grant").click();
         assertThat(dialog()).containsText("must lead to this cloud");
-        page.keyboard().press("Escape");
+        dialogButton("Close").click();
         button("Revoke *.beds.test").click();
         dialogButton("Revoke").click();
         assertThat(toasts()).containsText("Revoked *.beds.test");
