@@ -172,12 +172,11 @@ class ClientSessionTest extends NetworkFixture {
     void aStreamThatIsNotReadEndsAlthoughItsSiblingsMove() throws Exception {
         FrameWire client = startWithClient("").withClosedWindows();
         int stalled = client.get();
-        Wire instance = first.asked().ok("never read");
+        first.asked().ok("never read");
         client.head(stalled);
         passMillis(59_000);
         int sibling = client.get();
-        instance.head();
-        instance.ok("a".repeat(20_000));
+        first.asked().ok("a".repeat(20_000));
         client.grant(sibling, 20_000).expect(200, sibling);
         passMillis(1_000);
         client.expectReset(Http2Error.INTERNAL_ERROR, stalled);

@@ -35,7 +35,6 @@ final class SessionCodec extends Http2ConnectionHandler {
     private static final int MAX_QUEUED_CONTROL_FRAMES = 1_000;
     /** The peer chooses the size of the table that compresses our headers, and could ask for 4 GiB. */
     private static final int MAX_HEADER_TABLE_BYTES = 64 << 10;
-    private static final long ERROR_FLUSH_MILLIS = 1_000;
     private static final WriteBufferWaterMark WATER_MARKS = new WriteBufferWaterMark(64 << 10, 128 << 10);
 
     private final Http2Session session;
@@ -125,11 +124,13 @@ final class SessionCodec extends Http2ConnectionHandler {
             LOG.debug("Closing the connection with {}: {}", context.channel().remoteAddress(), cause.toString());
         }
         end();
-        if (error == null) {
-            TlsChannels.abort(context.channel());
-        } else {
-            super.onConnectionError(context, outbound, cause, error);
+        if (error != null) {
+            // The inherited method names no error after a graceful GOAWAY, and waits for a peer that does not read.
+            frameWriter().writeGoAway(context, connection().remote().lastStreamCreated(), error.error().code(),
+                    Http2CodecUtil.toByteBuf(context, error), context.newPromise());
+            context.flush();
         }
+        TlsChannels.abort(context.channel());
     }
 
     @Override
@@ -143,6 +144,7 @@ final class SessionCodec extends Http2ConnectionHandler {
         }
         LOG.debug("Resetting a stream of {}: {}", context.channel().remoteAddress(), error.getMessage());
         super.onStreamError(context, outbound, cause, error);
+        ((StreamTable) connection()).wasReset(error.streamId());
         session.streamWasReset();
         closeReceiver(state, error.error().code());
     }
@@ -234,14 +236,14 @@ final class SessionCodec extends Http2ConnectionHandler {
         }
 
         SessionCodec create(boolean server, Http2Settings settings) {
-            Http2Connection state = new DefaultHttp2Connection(server);
+            Http2Connection state = new StreamTable(server);
             UniformStreamByteDistributor turns = new UniformStreamByteDistributor(state);
             turns.minAllocationChunk(Http2CodecUtil.DEFAULT_MAX_FRAME_SIZE);
             state.remote().flowController(new DefaultHttp2RemoteFlowController(state, turns));
             state.local().flowController(new DefaultHttp2LocalFlowController(
                     state, DefaultHttp2LocalFlowController.DEFAULT_WINDOW_UPDATE_RATIO, true));
             int maxResets = server ? Http2Session.MAX_RESETS : 0;
-            return connection(state).initialSettings(settings).gracefulShutdownTimeoutMillis(ERROR_FLUSH_MILLIS)
+            return connection(state).initialSettings(settings)
                     .headerSensitivityDetector((name, value) -> Http2Fields.isNeverIndexed(name))
                     .encoderIgnoreMaxHeaderListSize(true).encoderEnforceMaxQueuedControlFrames(MAX_QUEUED_CONTROL_FRAMES)
                     .decoderEnforceMaxRstFramesPerWindow(maxResets, Http2Session.RESET_INTERVAL_SECONDS)
