@@ -121,7 +121,7 @@ final class SessionCodec extends Http2ConnectionHandler {
         if (error == null && !(cause instanceof IOException)) {
             LOG.warn("Closing the connection with {}", context.channel().remoteAddress(), cause);
         } else {
-            LOG.debug("Closing the connection with {}: {}", context.channel().remoteAddress(), cause.toString());
+            LOG.debug("Closing the connection with {}: {}", context.channel().remoteAddress(), printable(cause));
         }
         end();
         if (error != null) {
@@ -142,11 +142,16 @@ final class SessionCodec extends Http2ConnectionHandler {
         if (ended || (gone && error.error() == Http2Error.STREAM_CLOSED)) {
             return;
         }
-        LOG.debug("Resetting a stream of {}: {}", context.channel().remoteAddress(), error.getMessage());
+        LOG.debug("Resetting a stream of {}: {}", context.channel().remoteAddress(), printable(error));
         super.onStreamError(context, outbound, cause, error);
         ((StreamTable) connection()).wasReset(error.streamId());
         session.streamWasReset();
         closeReceiver(state, error.error().code());
+    }
+
+    /** Netty's messages quote the peer. */
+    private static String printable(Throwable cause) {
+        return LOG.isDebugEnabled() ? cause.toString().replaceAll("\\P{Print}", "?") : "";
     }
 
     private void end() {

@@ -8,6 +8,9 @@ import io.lazuli.testsupport.TestSeed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http2.Http2Error;
@@ -64,7 +67,13 @@ class MessageStreamTest {
         Peer(boolean server) {
             super(server, new Http2Settings());
             socket.config().setAllocator(allocator);
-            socket.pipeline().addLast(handler());
+            // An embedded channel would run pending tasks after each write, even in the middle of a frame.
+            socket.pipeline().addLast(new ChannelOutboundHandlerAdapter() {
+                @Override
+                public void write(ChannelHandlerContext context, Object bytes, ChannelPromise promise) {
+                    socket.unsafe().outboundBuffer().addMessage(bytes, ((ByteBuf) bytes).readableBytes(), promise);
+                }
+            }, handler());
         }
 
         void sendTo(Peer other) {
