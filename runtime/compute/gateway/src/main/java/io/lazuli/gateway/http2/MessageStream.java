@@ -183,11 +183,16 @@ public abstract class MessageStream {
 
     /** Drops what still waits for flow control, and closes the stream. */
     public final void reset(Http2Error error) {
-        if (!closed && state != null && !codec.hasEnded()) {
+        boolean open = !closed && state != null && !codec.hasEnded();
+        if (open) {
             codec.resetStream(codec.context(), state.id(), error.code(), codec.context().newPromise());
             session.flushSoon();
         }
         close(error.code());
+        if (open) {
+            // Netty would keep and even send the queued data until the reset has reached the socket.
+            state.close();
+        }
     }
 
     /** Stops refilling the window. What the peer may still send is delivered. */

@@ -147,6 +147,10 @@ final class SessionCodec extends Http2ConnectionHandler {
         ((StreamTable) connection()).wasReset(error.streamId());
         session.streamWasReset();
         closeReceiver(state, error.error().code());
+        if (!gone) {
+            // This frees its queued data also if the socket has stalled.
+            state.close();
+        }
     }
 
     /** Netty's messages quote the peer. */

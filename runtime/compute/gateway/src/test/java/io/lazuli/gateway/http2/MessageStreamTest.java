@@ -59,6 +59,19 @@ class MessageStreamTest {
         }
     }
 
+    @Test
+    void aResetFreesQueuedDataBeforeItReachesTheSocket() {
+        Peer client = new Peer(false);
+        CountingStream stream = new CountingStream(client);
+        stream.writeHeaders(Http2Fields.newFields().method("POST"), false);
+        ByteBuf data = allocator.buffer().writeZero(100);
+        stream.writeData(data);
+        stream.flush();
+        stream.reset(Http2Error.CANCEL);
+        assertTrue(data.release());
+        client.socket.finishAndReleaseAll();
+    }
+
     private final class Peer extends Http2Session {
 
         private final EmbeddedChannel socket = new EmbeddedChannel();
