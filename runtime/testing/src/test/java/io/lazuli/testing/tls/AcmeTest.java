@@ -11,21 +11,18 @@ import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Pebble;
 import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.jar.JarEntry;
@@ -33,7 +30,6 @@ import java.util.jar.JarOutputStream;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,48 +41,38 @@ class AcmeTest {
 
     private static final String HOST = SecureCloud.HOST;
     private static final String SHOP = "shop.apps.example.test";
-    private static final int LIFE_DAYS = 90;
 
     @TempDir
     Path files;
 
-    private final List<Process> servers = new ArrayList<>();
-
-    @AfterEach
-    void stopServers() throws InterruptedException {
-        for (Process server : servers) {
-            server.destroyForcibly().waitFor();
-        }
-    }
-
     @Test
     void oneNodeOrdersAndRenewsAndAllEdgesServe() throws Exception {
         SecureCloud secure = SecureCloud.in(files.resolve("ca"), 2);
-        int acmePort = freePort();
-        try (TestCloud cloud = TestCloud.start(2, secure.settings(), "lazuli.store.max-groups = 1",
+        try (Pebble pebble = new Pebble(files);
+                TestCloud cloud = TestCloud.start(2, secure.settings(), "lazuli.store.max-groups = 1",
                 "lazuli.cloud.domain = apps.example.test", "lazuli.tls.gateway = required",
-                "lazuli.tls.acme { directory = \"https://" + HOST + ":" + acmePort + "/dir\", contact = \"ops@example.test\"",
+                "lazuli.tls.acme { directory = \"" + pebble.directoryUrl() + "\", contact = \"ops@example.test\"",
                 "retry-after = 1s, check-interval = 200ms }")) {
             cloud.command("deploy", site().toString(), "--name", "shop");
             Await.until("the missing server is a warning", () -> SecureCloud.warnings(cloud).contains("certificate for " + SHOP));
 
-            int managementPort = startPebble(secure, acmePort, SecureCloud.port(cloud, "node-2", "gateway"));
+            pebble.start(secure.ca().directoryOf(new NodeId("node-1")).resolve(CaDirectory.NODE),
+                    SecureCloud.port(cloud, "node-2", "gateway"), false);
             X509Certificate first = awaitCertificate(cloud, Optional.empty());
             assertEquals(List.of(SHOP), Certificates.names(first));
             Await.until("the warning is gone", () -> !SecureCloud.warnings(cloud).contains("ACME"));
-            Path root = Files.writeString(
-                    files.resolve("root.pem"), secure.get("https://" + HOST + ":" + managementPort + "/roots/0").body());
+            Path root = Files.writeString(files.resolve("root.pem"), secure.get(pebble.rootUrl()).body());
             assertEquals(first, shown(cloud, "node-1", new Trust(List.of(root))));
-            assertEquals(1, orders());
+            assertEquals(1, pebble.issued());
 
             cloud.stop("node-2");
             cloud.start("node-2");
-            Await.until("the gateway listens again", () -> isListening(SecureCloud.port(cloud, "node-2", "gateway")));
+            Await.until("the gateway listens again", () -> Pebble.isListening(SecureCloud.port(cloud, "node-2", "gateway")));
             assertEquals(first, shown(cloud, "node-2", new Trust(List.of(root))));
 
-            cloud.advance(Duration.ofDays(LIFE_DAYS * 2 / 3 + 1));
+            cloud.advance(Duration.ofDays(Pebble.CERTIFICATE_LIFE.toDays() * 2 / 3 + 1));
             assertEquals(List.of(SHOP), Certificates.names(awaitCertificate(cloud, Optional.of(first))));
-            assertEquals(2, orders());
+            assertEquals(2, pebble.issued());
         }
     }
 
@@ -113,34 +99,6 @@ class AcmeTest {
         }
     }
 
-    private int startPebble(SecureCloud secure, int acmePort, int gatewayPort) throws IOException {
-        String dns = HOST + ":" + freePort();
-        int dnsManagementPort = freePort();
-        run("pebble-challtestsrv", "-dns01", dns, "-management", HOST + ":" + dnsManagementPort, "-http01", "", "-https01", "",
-                "-tlsalpn01", "", "-defaultIPv4", HOST, "-defaultIPv6", "");
-        Await.until("the DNS server listens", () -> isListening(dnsManagementPort));
-        int managementPort = freePort();
-        Path identity = secure.ca().directoryOf(new NodeId("node-1")).resolve(CaDirectory.NODE);
-        Path config = Files.writeString(files.resolve("pebble.json"), """
-                {"pebble": {"listenAddress": "%1$s:%2$d", "managementListenAddress": "%1$s:%3$d", "certificate": "%4$s",
-                 "privateKey": "%4$s", "httpPort": %5$d, "tlsPort": %5$d, "certificateValidityPeriod": %6$d}}""".formatted(
-                HOST, acmePort, managementPort, identity, gatewayPort, Duration.ofDays(LIFE_DAYS).toSeconds()));
-        run("pebble", "-config", config.toString(), "-dnsserver", dns);
-        return managementPort;
-    }
-
-    private void run(String... command) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
-                .redirectOutput(files.resolve(command[0] + ".log").toFile());
-        builder.environment().putAll(Map.of("PEBBLE_VA_NOSLEEP", "1", "PEBBLE_WFE_NONCEREJECT", "0"));
-        servers.add(builder.start());
-    }
-
-    private long orders() throws IOException {
-        return Files.readAllLines(files.resolve("pebble.log")).stream().filter(line -> line.contains("Issued certificate"))
-                .count();
-    }
-
     /** A web role that needs no instance. */
     private Path site() throws IOException {
         Path jar = files.resolve("site.jar");
@@ -149,20 +107,6 @@ class AcmeTest {
             out.write("roles.web { kind = web, command = [sleep, \"999\"], instances = 0 }".getBytes(StandardCharsets.UTF_8));
         }
         return jar;
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
-            return socket.getLocalPort();
-        }
-    }
-
-    private static boolean isListening(int port) {
-        try (Socket socket = new Socket(HOST, port)) {
-            return socket.isConnected();
-        } catch (IOException closed) {
-            return false;
-        }
     }
 
     /** For a look at whatever a server shows. */

@@ -8,11 +8,9 @@ import io.lazuli.service.keys.Keyring;
 import io.lazuli.service.keys.KeyringException;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class AcmeDocumentsTest {
@@ -21,17 +19,7 @@ class AcmeDocumentsTest {
     private static final AcmeState.Account FRESH = new AcmeState.Account("public", "key of another", "other", 2);
 
     private final Map<String, String> texts = new HashMap<>();
-    private final Documents store = new Documents() {
-        @Override
-        public CompletionStage<Optional<String>> read(String name) {
-            return CompletableFuture.completedStage(Optional.ofNullable(texts.get(name)));
-        }
-
-        @Override
-        public CompletionStage<String> update(String name, Function<Optional<String>, String> change) {
-            return CompletableFuture.completedStage(texts.compute(name, (same, text) -> change.apply(Optional.ofNullable(text))));
-        }
-    };
+    private final Documents store = new MemoryDocuments(texts);
 
     /** It reverses values, and has lost those of other generations. */
     private record Mirror(int generation) implements Keyring {
