@@ -66,7 +66,7 @@ class GatewayKeysTest {
     private void changeKeysWithoutARestart() {
         List<JsonNode> before = run("ps shop --json").json().findValues("sinceMillis");
         assertFalse(before.isEmpty());
-        assertTrue(run("diff shop --json --key rate-limit=9/s", root.resolve("shop").toString()).json().toString().contains("9/s"));
+        assertTrue(run("diff shop --key rate-limit=9/s", root.resolve("shop").toString()).text().contains("9/s"));
         run("set shop --min-ready 0 --key response-headers.x-side=two --key response-headers.Clear-Site-Data=\"cache\" --key",
                 "response-headers.Content-Security-Policy=" + CSP);
         awaitAnswer("node-1", "shop", " 200 ", CSP, "x-side: two", "\"cache\"");

@@ -12,7 +12,6 @@ import io.lazuli.host.packages.PackageSource;
 import io.lazuli.host.packages.PackageSource.Stored;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.host.packages.RoleQuantities;
-import io.lazuli.host.site.PackagePages;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.FileDigest;
@@ -221,7 +220,7 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
     @Override
     public CompletionStage<PageContent> page(PageFile file) {
         String digest = file.packageDigest();
-        return retrying(lookUps, () -> PackagePages.read(new StoredZip(this, digest, lengthBytes(digest)), file));
+        return retrying(lookUps, () -> RolePackage.page(new StoredZip(this, digest, lengthBytes(digest)), file));
     }
 
     private interface FileUse<T> {

@@ -3,6 +3,7 @@ package io.lazuli.host.packages;
 import com.sun.net.httpserver.HttpHandler;
 import io.lazuli.host.GatewayPolicy;
 import io.lazuli.host.Isolation;
+import io.lazuli.host.PageContent;
 import io.lazuli.host.PageFile;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.WebRoleInfo;
@@ -105,7 +106,8 @@ public final class RolePackage {
                 ? MountedFiles.withDigests(description, description.manifest(), archive.readFolder()) : description;
     }
 
-    private static void checkRole(RoleManifest role, PackageArchive archive, Path jar) throws IOException, InvalidPackageException {
+    private static void checkRole(RoleManifest role, PackageArchive archive, Path jar)
+            throws IOException, InvalidPackageException, PackingException {
         SiteCheck.check(role, jar);
         for (PageFile page : GatewayPolicy.of(role.options(), "").pages()) {
             PackagePages.read(new ZipSource.Local(jar), page);
@@ -115,6 +117,15 @@ public final class RolePackage {
                 ProgramCommand.check(role, archive);
             }
             ProgramVariables.check(role, role.settings());
+        }
+    }
+
+    /** Reads one of its pages for the gateway. It blocks. */
+    public static PageContent page(ZipSource zip, PageFile file) throws IOException, InvalidPackageException {
+        try {
+            return PackagePages.read(zip, file);
+        } catch (PackingException e) {
+            throw refusal(e);
         }
     }
 

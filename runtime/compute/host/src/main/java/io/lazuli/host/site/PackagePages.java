@@ -2,7 +2,7 @@ package io.lazuli.host.site;
 
 import io.lazuli.host.PageContent;
 import io.lazuli.host.PageFile;
-import io.lazuli.host.packages.InvalidPackageException;
+import io.lazuli.packing.PackingException;
 import io.lazuli.packing.PageKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,8 +20,8 @@ public final class PackagePages {
 
     private PackagePages() {}
 
-    /** @throws InvalidPackageException if the page is missing or too large */
-    public static PageContent read(ZipSource zip, PageFile page) throws IOException, InvalidPackageException {
+    /** @throws PackingException if the page is missing or too large */
+    public static PageContent read(ZipSource zip, PageFile page) throws IOException, PackingException {
         ZipIndex.Entry entry = find(zip, List.of(normalized(page.folder() + "/" + page.path()), normalized(page.path())), 0)
                 .orElseThrow(() -> invalid(page, "is no file of the package; correct the path, or see whether an ignore file"
                         + " leaves it out. An image's own files do not count, so name the page in a service.conf beside it"));
@@ -76,8 +76,8 @@ public final class PackagePages {
         return String.join("/", reached);
     }
 
-    private static InvalidPackageException invalid(PageFile page, String problem) {
-        return new InvalidPackageException(InvalidPackageException.Code.INVALID_SERVICE_CONF,
+    private static PackingException invalid(PageFile page, String problem) {
+        return new PackingException(
                 "the " + PageKeys.ERROR + " or " + PageKeys.MAINTENANCE + " '" + page.path() + "' " + problem);
     }
 }

@@ -13,6 +13,7 @@ import io.lazuli.packing.ApplicationLayer;
 import io.lazuli.packing.PackageDraft;
 import io.lazuli.packing.Packed;
 import io.lazuli.packing.Packer;
+import io.lazuli.packing.PackingException;
 import io.lazuli.packing.PageKeys;
 import io.lazuli.packing.SourceFolder;
 import java.io.IOException;
@@ -50,7 +51,7 @@ class PackagePagesTest {
         assertEquals("text/html", read(site, "public", "error.html").contentType());
         assertEquals("text/html; charset=utf-8", read(site, "public", "up.html").contentType());
         assertEquals("application/json", read(site, "public", "busy.json").contentType());
-        assertThrows(InvalidPackageException.class, () -> read(site, "", "dist"));
+        assertThrows(PackingException.class, () -> read(site, "", "dist"));
     }
 
     @Test
@@ -78,7 +79,7 @@ class PackagePagesTest {
                     new ApplicationLayer(ofJar, 0, 0).pack(CONF, false, scratch))) {
                 assertEquals(4, read(packed, "", "pages/oops.html").bytes().length);
                 assertEquals(4, read(packed, "", "maintenance.html").bytes().length);
-                assertThrows(InvalidPackageException.class, () -> read(packed, "", "other.html"));
+                assertThrows(PackingException.class, () -> read(packed, "", "other.html"));
             }
         }
     }
@@ -93,7 +94,7 @@ class PackagePagesTest {
         return Files.writeString(folder.resolve(path), text);
     }
 
-    private static PageContent read(Packed packed, String first, String path) throws IOException, InvalidPackageException {
+    private static PageContent read(Packed packed, String first, String path) throws IOException, PackingException {
         return PackagePages.read(new ZipSource.Local(packed.file()), new PageFile("", first, path));
     }
 }
