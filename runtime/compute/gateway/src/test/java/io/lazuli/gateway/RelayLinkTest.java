@@ -51,6 +51,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -128,16 +130,16 @@ class RelayLinkTest extends GatewayFixture {
     @Test
     void aPostOutlivesKeptLinksThatAreSilent() throws Exception {
         startRelay(true);
-        start("connect-timeout = 1s", true, Clock.system());
+        start("connect-timeout = 2s", true, Clock.system());
         burst(2);
         tap.silence();
         post();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"close", "reset", "cut"})
-    void anAnswerWithoutLengthIsWholeOnlyAfterARegularEnd(String end) throws Exception {
-        startRelay(true);
+    @CsvSource({"close,true,1", "reset,true,1", "cut,true,2", "close,false,3", "reset,false,3", "cut,false,3"})
+    void anAnswerWithoutLengthIsWholeOnlyAfterARegularEnd(String end, boolean links, int handshakes) throws Exception {
+        startRelay(links);
         start("");
         Wire client = client().request("GET /");
         Wire instance = first.asked().send("HTTP/1.1 200 OK\n\npart");
@@ -154,7 +156,7 @@ class RelayLinkTest extends GatewayFixture {
             assertThrows(IOException.class, client::chunk);
         }
         post();
-        assertEquals(end.equals("cut") ? 2 : 1, tap.handshakes());
+        assertEquals(handshakes, tap.handshakes());
     }
 
     @Test
@@ -180,6 +182,19 @@ class RelayLinkTest extends GatewayFixture {
         assertEquals(Optional.empty(), dial(second.ready()));
         assertEquals(Optional.empty(), dial(instance(0, reservePort(), InstanceState.READY)));
         talk(dial(first.ready()).orElseThrow());
+        assertEquals(1, tap.handshakes());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aLinkLeadsIntoASandbox() throws Exception {
+        startRelay(true);
+        WebInstance listed = instance(0, reservePort(), InstanceState.READY);
+        sandboxes.serve(listed.port(), listed.port(), first.ready().port());
+        WebInstance sandboxed = new WebInstance(listed.key(), listed.host(), listed.port(), listed.state(), "", 0,
+                false, false, false, false, listed.signIn(), PrivatePortTest.TCP);
+        talk(dial(sandboxed).orElseThrow());
+        talk(dial(sandboxed).orElseThrow());
         assertEquals(1, tap.handshakes());
     }
 

@@ -18,8 +18,8 @@ import org.slf4j.event.Level;
 
 /**
  * One end of a TLS connection between a gateway and a relay, which carries one connection to a server after the other. For each
- * of those, both ends send exactly one {@code END} or {@code RESET}, and drop the data that arrive after it. The link is idle again
- * when both have been sent. Runs on the socket's event loop.
+ * of those, both ends send exactly one {@code END} or {@code RESET}, and drop the data that arrive after it. The link is idle
+ * again when both have been sent. Runs on the socket's event loop.
  */
 abstract sealed class Link extends ChannelInboundHandlerAdapter permits IncomingLink, OutgoingLink {
 
