@@ -10,6 +10,7 @@ import io.lazuli.gateway.http2.MessageStream;
 import io.lazuli.gateway.http2.StreamRequests;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -172,6 +173,10 @@ final class ClientStream extends MessageStream implements BufferedConnection, Do
         state = State.ANSWERED;
         exchange = null;
         requestFields = null;
+    }
+
+    Channel clientChannel() {
+        return session.channel();
     }
 
     @Override

@@ -48,6 +48,7 @@ final class ProxyLoop {
     final Semaphore uploadWindows;
     final InstanceDialer dialer;
     final DialQueue<Upstream> portDials = new DialQueue<>();
+    final DialPacer dialPacer = new DialPacer();
     final ConnectionPool pool = new ConnectionPool();
     final SessionPool sessionPool = new SessionPool(this);
     final MessageEncoder encoder = new MessageEncoder();

@@ -74,6 +74,8 @@ final class RequestForwarder {
     /** Whether an instance may be processing a request that must not be sent again. */
     private boolean committed;
     private long sentAtNanos;
+    /** Null unless this attempt dials for a stream of HTTP/2. */
+    private DialPacer.Turn turn;
     private boolean connectionWasKept;
     private boolean askedOtherVersion;
     private boolean answerWasPaused;
@@ -148,7 +150,13 @@ final class RequestForwarder {
         }
         UpstreamConnection created = new UpstreamConnection(loop.encoder);
         transport = created;
-        loop.dialer.connect(upstream.listed(), upstream.id().port(), created::attach, () -> connectEnded(created));
+        WebInstance instance = upstream.listed();
+        Runnable dial = () -> loop.dialer.connect(instance, instance.port(), created::attach, () -> connectEnded(created));
+        if (client instanceof ClientStream stream) {
+            turn = loop.dialPacer.enter(stream.clientChannel(), dial);
+        } else {
+            dial.run();
+        }
         return false;
     }
 
@@ -351,6 +359,10 @@ final class RequestForwarder {
     }
 
     void leaveUpstream() {
+        if (turn != null) {
+            turn.end();
+            turn = null;
+        }
         UpstreamTransport open = transport;
         transport = null;
         if (open != null) {
