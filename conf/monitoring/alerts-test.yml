@@ -321,6 +321,20 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'lazuli_gateway_staged_request_duration_seconds_count{job="lazuli", deployment="shop", role="web", status="2xx"}'
+        values: 0+100x9 1000+100x60
+      - series: 'lazuli_gateway_staged_request_duration_seconds_count{job="lazuli", deployment="shop", role="web", status="5xx"}'
+        values: 0+1x9 29+20x60
+    alert_rule_test:
+      - {alertname: LazuliStagedErrors, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliStagedErrors
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, deployment: "shop", role: "web"}
+            exp_annotations: {summary: "Over 5% of the requests to the staged shop/web fail."}
+
+  - interval: 1m
+    input_series:
       - series: 'lazuli_port_refusals_total{job="lazuli", deployment="shop", role="web", port="2222", reason="limit"}'
         values: 0+0x9 1+1x60
       - series: 'lazuli_port_refusals_total{job="lazuli", deployment="shop", role="web", port="2222", reason="client_network"}'

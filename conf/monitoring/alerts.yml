@@ -205,6 +205,15 @@ groups:
         annotations:
           summary: "Over 5% of the requests to {{ $labels.deployment }}/{{ $labels.role }} fail."
 
+      - alert: LazuliStagedErrors
+        expr: |
+          sum by (job, deployment, role) (rate(lazuli_gateway_staged_request_duration_seconds_count{status="5xx"}[5m]))
+            / sum by (job, deployment, role) (rate(lazuli_gateway_staged_request_duration_seconds_count[5m])) > 0.05
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Over 5% of the requests to the staged {{ $labels.deployment }}/{{ $labels.role }} fail."
+
       - alert: LazuliPortRefusesConnections
         expr: |
           sum by (job, deployment, role, port, reason)

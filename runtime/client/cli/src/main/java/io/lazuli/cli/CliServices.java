@@ -45,6 +45,7 @@ import io.lazuli.cli.team.TeamCli;
 import io.lazuli.cli.toolchain.MirrorCommand;
 import io.lazuli.cli.toolchain.ToolchainCommand;
 import io.lazuli.cli.top.TopCommand;
+import io.lazuli.cli.traffic.TrafficCli;
 import io.lazuli.cli.upgrade.UpgradeCommand;
 import io.lazuli.cli.volume.VolumeCommand;
 import io.lazuli.cli.webdav.WebDavCli;
@@ -60,6 +61,7 @@ public final class CliServices {
             commands(List.of(InitCommand.class, JoinCommand.class, LeaveCommand.class), "init", "join", "leave"),
             commands(List.of(StatusCommand.class)),
             commands(DeploymentCommands.ALL),
+            new TrafficCli(),
             commands(JobCommands.ALL),
             commands(EntityCommands.ALL),
             commands(ProjectCommands.ALL),

@@ -170,7 +170,7 @@ public final class Main implements Runnable, GlobalOptions {
         return line;
     }
 
-    /** Whether the class of a command, or the field of an option, has {@link Destroys}. */
+    /** Whether the class of a command, or the field of an option or parameter, has {@link Destroys}. */
     static boolean destroys(Object commandOrField) {
         return commandOrField != null && (commandOrField instanceof Field field ? field : commandOrField.getClass())
                 .isAnnotationPresent(Destroys.class);
@@ -200,7 +200,7 @@ public final class Main implements Runnable, GlobalOptions {
         Optional<ContextChoice> chosen = context();
         ParseResult command = givenCommand();
         if (destroys(command.commandSpec().userObject())
-                || command.matchedOptions().stream().anyMatch(option -> destroys(option.userObject()))) {
+                || command.matchedArgs().stream().anyMatch(argument -> destroys(argument.userObject()))) {
             chosen.ifPresent(ContextChoice::requireNamed);
         }
         if (!contextIsTold.getAndSet(true)) {

@@ -75,7 +75,7 @@ class ContextTest {
         for (String line : List.of(
                 "queue delete q", "queue get q --delete", "rm shop", "account delete shop", "account roll-key shop 1",
                 "blob rm a/b", "node remove node-1", "node replace node-1", "swap shop --discard",
-                "account lifecycle shop --clear", "jobs stop shop/report")) {
+                "account lifecycle shop --clear", "jobs stop shop/report", "maintenance shop on")) {
             Output refused = terminal.run(line);
             assertEquals(1, refused.status(), line);
             assertTrue(refused.err().contains("add '--context far'"), refused.err());

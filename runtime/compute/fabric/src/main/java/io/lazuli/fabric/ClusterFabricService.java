@@ -23,6 +23,7 @@ import io.lazuli.fabric.api.RestoreService;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.Tenure;
+import io.lazuli.fabric.api.TrafficService;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.api.Work;
@@ -263,6 +264,11 @@ final class ClusterFabricService implements FabricService {
     @Override
     public JobService jobs() {
         return jobs;
+    }
+
+    @Override
+    public TrafficService traffic() {
+        return new ClusterTrafficService(actors);
     }
 
     @Override

@@ -55,7 +55,7 @@ record ClusterRestoreService(FabricActors actors, FabricSettings settings, Packa
                 .thenCompose(checked -> register(name, checked).thenCompose(registered -> history(saved, checked))
                         .thenCompose(history -> actors.change(name, new DeploymentRequest.Restore(
                                 requestId, checked.roles(), saved.createdAtMillis(), history, saved.missingSettings(),
-                                BuildChange.of(saved.buildOptions().asEdit())))))
+                                BuildChange.of(saved.buildOptions().asEdit()), saved.maintenance()))))
                 .thenApply(state -> null));
     }
 
@@ -65,6 +65,8 @@ record ClusterRestoreService(FabricActors actors, FabricSettings settings, Packa
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(DeployablePackage.unreadable(failure)))
                 .thenApply(manifest -> SavedDeployments.current(name, saved, manifest, settings))
                 .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature()).thenApply(level -> checked))
+                .thenCompose(checked -> !saved.maintenance() ? CompletableFuture.completedStage(checked)
+                        : actors.reached(FormatLevel.GATEWAY, ClusterTrafficService.FEATURE).thenApply(level -> checked))
                 .thenCompose(checked -> !saved.usesBuilds() ? CompletableFuture.completedStage(checked)
                         : actors.reached(FormatLevel.BUILDS, DeploymentBuilds.FEATURE).thenApply(level -> checked));
     }

@@ -44,7 +44,7 @@ import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.fabric.deployment.Versions;
 import io.lazuli.kernel.wire.WireCatalog;
 
-/** The fabric's messages: 1400–1499, and some of 2200–2299. A number never changes its meaning. */
+/** The fabric's messages: 1400–1499, and some of 2200–2299 and 2800–2899. A number never changes its meaning. */
 public final class FabricWireCatalog implements WireCatalog {
 
     @Override
@@ -156,6 +156,8 @@ public final class FabricWireCatalog implements WireCatalog {
                 .message(2294, DeploymentRequest.AutoScale.class)
                 .message(2295, DeploymentRequest.SetHeld.class)
                 .message(2296, DeploymentRequest.FollowRule.class)
-                .message(2297, BlobFeed.class);
+                .message(2297, BlobFeed.class)
+                .message(2800, DeploymentRequest.SetMaintenance.class)
+                .message(2801, DeploymentRequest.SetStagedShare.class);
     }
 }

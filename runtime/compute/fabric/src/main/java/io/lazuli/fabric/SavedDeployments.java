@@ -42,7 +42,8 @@ public final class SavedDeployments {
         versions.add(history.stream().filter(entry -> entry.version() == current.number()).findFirst().orElseThrow()
                 .withOverrides(overridesOf(current)).ended(HistoryEntry.Outcome.SUCCEEDED, ""));
         return Optional.of(new SavedDeployment(state.createdAtMillis(), withoutRestarted(versions), state.missingSettings(),
-                current.databases().stream().map(DatabaseRef::database).distinct().toList(), BuildLedger.of(state).options()));
+                current.databases().stream().map(DatabaseRef::database).distinct().toList(), BuildLedger.of(state).options(),
+                state.traffic().maintenance()));
     }
 
     /** A backup does not mark restarts. So each takes the place of the version before it, or a rollback would change nothing. */

@@ -167,6 +167,9 @@ final class Exchange implements RequestForwarder.Listener {
     }
 
     private void proceed(long nowNanos) {
+        if (!routed.internal()) {
+            accounting.admittedVisitor(role.info());
+        }
         accounting.countIn(role.demand(), nowNanos);
         if (request.bodyBytes() > limits.bodyBytes()) {
             fail(Page.bodyTooLarge(limits.bodyBytes()));
@@ -188,7 +191,8 @@ final class Exchange implements RequestForwarder.Listener {
             return;
         }
         // The shortcut may end at any instance.
-        boolean barred = role.ready().isEmpty() || role.instances().size() != shared.table.role(role.info()).instances().size();
+        boolean barred = role.ready().isEmpty() || policy.isInMaintenance(role)
+                || role.instances().size() != shared.table.role(role.info()).instances().size();
         Optional<CompletionStage<EntityShortcut.Answer>> taken = barred ? Optional.empty() : shared.entities
                 .offer(role.info(), request.target().below(routed.match().strippedPrefix()),
                         ByteBufUtil.getBytes(replay.content()));
@@ -459,6 +463,7 @@ final class Exchange implements RequestForwarder.Listener {
     }
 
     private void turnAway() {
+        accounting.turnedAway();
         expel(shared.customPages.maintenance(role.info(), Pages.MAINTENANCE));
     }
 

@@ -3,6 +3,8 @@ package io.lazuli.gateway;
 import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.gateway.signin.Identities;
 import io.lazuli.gateway.signin.SignInCheck;
+import io.lazuli.gateway.visits.VisitCounters;
+import io.lazuli.gateway.visits.VisitReport;
 import io.lazuli.host.EntityShortcut;
 import io.lazuli.host.GatewayDemand;
 import io.lazuli.host.PageContent;
@@ -160,6 +162,20 @@ public final class Gateway implements AutoCloseable {
         shared.portLimiter.addTo(samples);
     }
 
+    public void addVisitSamples(Samples samples) {
+        shared.visits.addTo(samples);
+    }
+
+    /**
+     * For the caller of {@link #update}. It lets each loop finish its task, so the report counts every request that an earlier
+     * state has admitted.
+     */
+    public CompletionStage<VisitReport> visits(String deployment) {
+        VisitCounters.Counters counters = shared.visits.of(deployment);
+        return all(loops.keySet().stream().map(loop -> CompletableFuture.completedFuture(loop).thenRunAsync(() -> { }, loop)))
+                .thenApply(passed -> counters.report(shared.clock.nanos()));
+    }
+
     /** Replaces the observer, for requests that begin after the call. */
     public void observe(RequestObserver observer) {
         shared.observer = observer;
@@ -186,6 +202,7 @@ public final class Gateway implements AutoCloseable {
      * @param roles if two have the same route, the first gets it
      */
     public void update(List<WebRoleInfo> roles, List<WebInstance> instances) {
+        shared.visits.update(roles);
         shared.log.keepOnly(roles.stream().map(WebRoleInfo::deployment).collect(Collectors.toSet()));
         shared.customPages.update(roles);
         shared.table = shared.table.update(roles, instances, this::isRelayed, shared.clock.nanos());

@@ -7,6 +7,7 @@ import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.gateway.signin.Origins;
 import io.lazuli.gateway.signin.SignInCheck;
 import io.lazuli.gateway.tcp.PortLimiter;
+import io.lazuli.gateway.visits.VisitCounters;
 import io.lazuli.host.EntityShortcut;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.config.JvmFacts;
@@ -29,6 +30,7 @@ final class SharedState {
     final CustomPages customPages = new CustomPages();
     final Origins origins;
     final RequestLog log;
+    final VisitCounters visits = new VisitCounters();
     final Semaphore waitingRequests;
     final HeldRequestLimiter holdLimiter;
     /** For connections that were held, found the port nearly full afterwards, and end with their answer. */

@@ -8,4 +8,17 @@ package io.lazuli.host;
 public record TrafficState(boolean maintenance, int stagedPercent) {
 
     public static final TrafficState LIVE = new TrafficState(false, 0);
+
+    /** Older nodes send none. */
+    public static TrafficState orLive(TrafficState sent) {
+        return sent == null ? LIVE : sent;
+    }
+
+    public TrafficState withMaintenance(boolean on) {
+        return new TrafficState(on, stagedPercent);
+    }
+
+    public TrafficState withStagedPercent(int percent) {
+        return new TrafficState(maintenance, percent);
+    }
 }

@@ -128,6 +128,7 @@ final class ScriptedCloud implements AutoCloseable {
         ScriptedSecrets.routes(script).addTo(routes);
         ScriptedIdentities.addTo(routes, clock);
         new GatewayRoutes(gateways).addTo(routes);
+        ScriptedTraffic.routes(script).addTo(routes);
         new EntityRoutes(fabric.entities()).addTo(routes);
         new QueueRoutes(storage.queues(), accounts).addTo(routes);
         new AccountRoutes(accounts, storage.blobSettings()).addTo(routes);

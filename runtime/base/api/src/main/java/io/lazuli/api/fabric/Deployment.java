@@ -8,10 +8,13 @@ import java.util.List;
  * A package with a name and numbers of instances. Only a stopped one has {@code stopped} and {@code missingSettings}.
  *
  * @param project null for the default project
+ * @param maintenance null unless it is on
+ * @param stagedPercent null unless the staged version has a share of the visitors
  */
 public record Deployment(
         String name, String packageDigest, long createdAtMillis, boolean removing, List<Role> roles, @Omittable Boolean stopped,
-        @Omittable List<String> missingSettings, @Omittable String project) implements Deployed {
+        @Omittable List<String> missingSettings, @Omittable String project, @Omittable Boolean maintenance,
+        @Omittable Integer stagedPercent) implements Deployed {
 
     public String projectOrDefault() {
         return project == null ? Resource.DEFAULT_PROJECT : project;

@@ -6,6 +6,7 @@ import io.lazuli.api.InPath;
 import io.lazuli.api.InQuery;
 import io.lazuli.api.Name;
 import io.lazuli.api.Named;
+import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
 import io.lazuli.api.Reveals;
@@ -37,7 +38,8 @@ public final class GatewayApi {
     /** @param silentGateways how many did not answer */
     public record Requests(List<Request> requests, String nextMarker, int silentGateways) {}
 
+    /** The last two are null unless the staged version has served it, or maintenance has turned it away. */
     public record Request(
             long atMillis, String method, String path, int status, long durationMicros, String role, String instance,
-            String requestId) {}
+            String requestId, @Omittable Boolean staged, @Omittable Boolean maintenance) {}
 }

@@ -17,6 +17,7 @@ import io.lazuli.cli.terminal.Age;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Cores;
 import io.lazuli.cli.terminal.Table;
+import io.lazuli.cli.traffic.TrafficText;
 import io.lazuli.kernel.config.Spelling;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +72,7 @@ public final class PsCommand extends CloudCommand {
             deployments.forEach(deployment -> ImageText.of(deployment).forEach(console()::print));
             deployments.forEach(deployment -> PortsText.of(deployment).forEach(console()::print));
         }
+        deployments.forEach(deployment -> TrafficText.of(deployment).forEach(console()::print));
         stopped.forEach(console()::print);
         return 0;
     }

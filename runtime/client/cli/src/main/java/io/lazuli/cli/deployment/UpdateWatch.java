@@ -14,6 +14,7 @@ import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.job.JobClient;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
+import io.lazuli.cli.traffic.TrafficText;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -198,6 +199,7 @@ public final class UpdateWatch {
             ScalingText.of(deployment, role -> ScalingText.is(role, Scaling.HELD)).forEach(console::print);
             printUrls(console, deployment);
         }
+        TrafficText.of(deployment).forEach(console::print);
         if (history.staged() != null && history.staged() != 0) {
             console.print("Version " + history.staged() + " is staged. 'lazuli swap " + name + "' makes it live.");
             history.stagedRoles().forEach(role -> printUrls(console, role.name(), role.urls()));

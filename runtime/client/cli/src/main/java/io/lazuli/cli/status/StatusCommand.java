@@ -22,6 +22,7 @@ import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.Cores;
 import io.lazuli.cli.terminal.Table;
+import io.lazuli.cli.traffic.TrafficText;
 import io.lazuli.kernel.ports.PortTable;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -43,6 +44,8 @@ public final class StatusCommand extends CloudCommand {
     private static final Duration TROUBLES_TIMEOUT = Duration.ofSeconds(5);
 
     private record ScaledRole(String deployment, String role, int instances, int ready, Scaling scaling) {}
+
+    private record DirectedTraffic(String deployment, boolean maintenance, int stagedPercent) {}
 
     private record BlobRole(String deployment, String role, Deployment.Blobs blobs) {}
 
@@ -82,6 +85,7 @@ public final class StatusCommand extends CloudCommand {
         if (json) {
             addUnlessEmpty(status, "isolationWarnings", isolation);
             troubles.ifPresent(told -> ((ObjectNode) status.json()).set("troubles", told.json().get("troubles")));
+            addUnlessEmpty(status, "traffic", directedTraffic(deployments));
             addUnlessEmpty(status, "scaledRoles", scaledRoles(deployments));
             addUnlessEmpty(status, "blobRoles", deployments.stream().flatMap(deployment -> deployment.roles().stream()
                     .filter(role -> role.blobs() != null).map(role -> new BlobRole(deployment.name(), role.name(), role.blobs())))
@@ -93,8 +97,10 @@ public final class StatusCommand extends CloudCommand {
                 console().print("\n" + PlacementText.summary(status.value().placement()));
             }
             printRoom(status.value().nodes().stream().filter(node -> node.room() != null).toList());
-            printRoles(deployments.stream().flatMap(one -> ScalingText.of(one).stream()).toList(), "have a scale rule");
-            printRoles(deployments.stream().flatMap(one -> BlobsText.of(one).stream()).toList(), "take blobs");
+            printSentences(deployments.stream().flatMap(one -> ScalingText.of(one).stream()).toList(), "roles have a scale rule");
+            printSentences(deployments.stream().flatMap(one -> BlobsText.of(one).stream()).toList(), "roles take blobs");
+            printSentences(deployments.stream().flatMap(one -> TrafficText.of(one).stream()).toList(),
+                    "are in maintenance or have a staged share");
             troubles.map(Reply::value).ifPresent(this::printTroubles);
             if (!isolation.isEmpty()) {
                 console().print("");
@@ -146,20 +152,26 @@ public final class StatusCommand extends CloudCommand {
         }
     }
 
+    private static List<DirectedTraffic> directedTraffic(List<Deployment> deployments) {
+        return deployments.stream().map(one -> new DirectedTraffic(one.name(), Boolean.TRUE.equals(one.maintenance()),
+                        Objects.requireNonNullElse(one.stagedPercent(), 0)))
+                .filter(traffic -> traffic.maintenance() || traffic.stagedPercent() > 0).toList();
+    }
+
     private static List<ScaledRole> scaledRoles(List<Deployment> deployments) {
         return deployments.stream().flatMap(deployment -> deployment.roles().stream().filter(role -> role.scaling() != null)
                 .map(role -> new ScaledRole(deployment.name(), role.name(), role.instances(), role.ready(), role.scaling())))
                 .toList();
     }
 
-    private void printRoles(List<String> sentences, String what) {
+    private void printSentences(List<String> sentences, String what) {
         if (sentences.isEmpty()) {
             return;
         }
         console().print("");
         sentences.stream().limit(MAX_RULES_SHOWN).forEach(console()::print);
         if (sentences.size() > MAX_RULES_SHOWN) {
-            console().print(sentences.size() - MAX_RULES_SHOWN + " more roles " + what + "; --json lists them.");
+            console().print(sentences.size() - MAX_RULES_SHOWN + " more " + what + "; --json lists them.");
         }
     }
 

@@ -23,7 +23,8 @@ class StartJudgeTest {
 
     private Verdict look(long nowMillis, String state, int restarts, String error) {
         Deployment shop = new Deployment(
-                "shop", "", 0, false, List.of(new Deployment.Role("app", kind, 1, 0, null)), null, null, null);
+                "shop", "", 0, false, List.of(new Deployment.Role("app", kind, 1, 0, null)), null, null, null,
+                null, null);
         return judge.judge(
                 shop, List.of(new Instance(1, "shop", "app", 0, "node-1", 7L, state, restarts, 0, error, null, null, null)),
                 nowMillis, nowMillis);
@@ -33,7 +34,8 @@ class StartJudgeTest {
     private Verdict lookAtScaled(long nowMillis, String mode, int min, int count, String... states) {
         Scaling scaling = new Scaling(mode, new Rule(min, 9, null, null, 20, null, null, null, null, 1_000), List.of());
         Deployment shop = new Deployment(
-                "shop", "", 0, false, List.of(new Deployment.Role("app", kind, count, 0, null, null, scaling)), null, null, null);
+                "shop", "", 0, false, List.of(new Deployment.Role("app", kind, count, 0, null, null, scaling)), null, null, null,
+                null, null);
         return judge.judge(shop, IntStream.range(0, states.length).mapToObj(index ->
                 new Instance(1, "shop", "app", index, "node-1", 7L, states[index], 0, 0, "no room", null, null, null)).toList(),
                 nowMillis, nowMillis);

@@ -11,6 +11,7 @@ import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.Route;
 import io.lazuli.host.Tenancy;
+import io.lazuli.host.TrafficState;
 import io.lazuli.host.VolumeMount;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.service.identity.LivingDeployments;
@@ -117,6 +118,8 @@ public interface FabricService {
 
     RestoreService restores();
 
+    TrafficService traffic();
+
     /** A drained node hands its instances over to others and gets none, also after a restart, until this is taken back. */
     CompletionStage<Void> setDrained(NodeId node, boolean drained);
 
@@ -203,18 +206,19 @@ public interface FabricService {
      */
     record DeploymentInfo(
             String name, String packageDigest, long createdAtMillis, boolean removing, List<RoleInfo> roles, boolean stopped,
-            List<String> missingSettings, String project, boolean held) {
+            List<String> missingSettings, String project, boolean held, TrafficState traffic) {
         public DeploymentInfo {
             roles = List.copyOf(roles);
             // A node of an earlier version sends none.
             missingSettings = missingSettings == null ? List.of() : List.copyOf(missingSettings);
             project = project == null ? Resource.DEFAULT_PROJECT : project;
+            traffic = TrafficState.orLive(traffic);
         }
 
         public DeploymentInfo(
                 String name, String packageDigest, long createdAtMillis, boolean removing, List<RoleInfo> roles, boolean stopped,
                 List<String> missingSettings, String project) {
-            this(name, packageDigest, createdAtMillis, removing, roles, stopped, missingSettings, project, false);
+            this(name, packageDigest, createdAtMillis, removing, roles, stopped, missingSettings, project, false, TrafficState.LIVE);
         }
 
         public DeploymentInfo(

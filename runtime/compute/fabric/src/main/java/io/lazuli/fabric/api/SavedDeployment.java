@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record SavedDeployment(
         long createdAtMillis, List<HistoryEntry> versions, List<String> missingSettings, List<String> databases,
-        BuildOptions buildOptions) {
+        BuildOptions buildOptions, boolean maintenance) {
 
     public SavedDeployment {
         versions = List.copyOf(versions);

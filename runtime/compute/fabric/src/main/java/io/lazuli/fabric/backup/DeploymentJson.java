@@ -28,9 +28,11 @@ public final class DeploymentJson {
 
     private static final Pattern SETTING =
             Pattern.compile("[^.]+\\." + Pattern.quote(Overrides.SETTINGS) + "(.*)", Pattern.DOTALL);
+    private static final String MAINTENANCE = "maintenance";
     private static final String VERSIONS_WITH_NETWORK = "versionsWithNetwork";
     private static final String VERSIONS_WITH_IMAGES = "versionsWithImages";
     private static final String VERSIONS_WITH_BUILDS = "versionsWithBuilds";
+    private static final String VERSIONS_WITH_GATEWAY = "versionsWithGateway";
 
     private DeploymentJson() {}
 
@@ -43,6 +45,9 @@ public final class DeploymentJson {
             properties.put("createdAt", Instant.ofEpochMilli(deployment.createdAtMillis()).toString());
             deployment.versions().forEach(version -> write(versions.addObject(), secrets, version));
             BuildOptionsJson.write(properties, secrets, deployment.buildOptions());
+            if (deployment.maintenance()) {
+                properties.put(MAINTENANCE, true);
+            }
             Stream.concat(deployment.buildOptions().secretNames().stream(), deployment.versions().stream()
                             .flatMap(version -> version.overrides().secretRefs().stream()).map(SecretRef::name))
                     .distinct().sorted().forEach(secret -> properties.withArrayProperty(Item.SECRETS).add(secret));
@@ -67,9 +72,14 @@ public final class DeploymentJson {
         item.properties().set(VERSIONS_WITH_BUILDS, item.properties().remove(fieldOfVersions(item)));
     }
 
+    /** The same for a release below the format level {@code GATEWAY}. It must come after the others. */
+    static void keepFromReleasesWithoutGatewayRules(Item item) {
+        item.properties().set(VERSIONS_WITH_GATEWAY, item.properties().remove(fieldOfVersions(item)));
+    }
+
     private static String fieldOfVersions(Item item) {
-        return Stream.of(VERSIONS_WITH_BUILDS, VERSIONS_WITH_IMAGES, VERSIONS_WITH_NETWORK).filter(item.properties()::has)
-                .findAny().orElse("versions");
+        return Stream.of(VERSIONS_WITH_GATEWAY, VERSIONS_WITH_BUILDS, VERSIONS_WITH_IMAGES, VERSIONS_WITH_NETWORK)
+                .filter(item.properties()::has).findAny().orElse("versions");
     }
 
     private static void write(ObjectNode json, ObjectNode secrets, HistoryEntry version) {
@@ -115,7 +125,7 @@ public final class DeploymentJson {
         }
         return versions.isEmpty() ? Optional.empty()
                 : Optional.of(new SavedDeployment(millis(item.properties().required("createdAt")), versions, missing, List.of(),
-                        BuildOptionsJson.read(item)));
+                        BuildOptionsJson.read(item), item.properties().path(MAINTENANCE).asBoolean()));
     }
 
     private static long millis(JsonNode time) {

@@ -151,6 +151,9 @@ public final class DeploymentTransfer implements ItemTransfer {
                 || state.roles().stream().anyMatch(role -> ShellLine.followsHeroku(role.options().command()))) {
             DeploymentJson.keepFromReleasesWithoutBuilds(item);
         }
+        if (state.traffic().maintenance()) {
+            DeploymentJson.keepFromReleasesWithoutGatewayRules(item);
+        }
         return item;
     }
 

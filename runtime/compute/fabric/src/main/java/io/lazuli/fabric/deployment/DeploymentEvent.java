@@ -7,6 +7,7 @@ import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.host.Tenancy;
+import io.lazuli.host.TrafficState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +34,13 @@ public sealed interface DeploymentEvent extends DurableRecord {
      */
     record Restored(
             String requestId, List<RoleSpec> roles, long createdAtMillis, List<HistoryEntry> history,
-            List<String> missingSettings) implements DeploymentEvent {}
+            List<String> missingSettings, boolean maintenance) implements DeploymentEvent {
+
+        public Restored(String requestId, List<RoleSpec> roles, long createdAtMillis, List<HistoryEntry> history,
+                List<String> missingSettings) {
+            this(requestId, roles, createdAtMillis, history, missingSettings, false);
+        }
+    }
 
     record StoppedChanged(boolean stopped, long atMillis) implements DeploymentEvent {}
 
@@ -116,6 +123,9 @@ public sealed interface DeploymentEvent extends DurableRecord {
      * @param origin of the version that the event before it has made, if a build has made its package
      */
     record BuildsChanged(BuildLedger ledger, BuildOrigin origin) implements DeploymentEvent {}
+
+    /** From the format level {@code GATEWAY} on. */
+    record TrafficChanged(TrafficState traffic, long atMillis) implements DeploymentEvent {}
 
     /** All instances have stopped, and the name can be deployed again. */
     record Removed(long atMillis) implements DeploymentEvent {}

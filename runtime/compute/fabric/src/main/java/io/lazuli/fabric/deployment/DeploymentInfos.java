@@ -33,7 +33,7 @@ public final class DeploymentInfos {
         }).toList();
         return new DeploymentInfo(
                 state.name(), state.packageDigest(), state.createdAtMillis(), state.phase() == Phase.REMOVING, roles,
-                state.stopped(), state.missingSettings(), state.tenancy().project(), state.autoscaling().held());
+                state.stopped(), state.missingSettings(), state.tenancy().project(), state.autoscaling().held(), state.traffic());
     }
 
     private static String runs(RoleOptions role) {

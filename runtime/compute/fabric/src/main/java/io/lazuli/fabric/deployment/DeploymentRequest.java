@@ -95,7 +95,7 @@ public sealed interface DeploymentRequest extends WireMessage {
     /** Creates it stopped. This and the next from the format level {@code BACKUPS} on. */
     record Restore(
             String requestId, List<RoleSpec> roles, long createdAtMillis, List<HistoryEntry> history,
-            List<String> missingSettings, BuildChange build) implements DeploymentRequest {
+            List<String> missingSettings, BuildChange build, boolean maintenance) implements DeploymentRequest {
 
         public Restore {
             build = BuildChange.orNone(build);
@@ -103,7 +103,7 @@ public sealed interface DeploymentRequest extends WireMessage {
 
         public Restore(String requestId, List<RoleSpec> roles, long createdAtMillis, List<HistoryEntry> history,
                 List<String> missingSettings) {
-            this(requestId, roles, createdAtMillis, history, missingSettings, BuildChange.NONE);
+            this(requestId, roles, createdAtMillis, history, missingSettings, BuildChange.NONE, false);
         }
     }
 
@@ -170,6 +170,14 @@ public sealed interface DeploymentRequest extends WireMessage {
 
     /** Afterwards the deployment has a {@link BuildLedger}. From the format level {@code BUILDS} on. */
     record ChangeBuilds(BuildOptions.Edit edit) implements DeploymentRequest {}
+
+    /** From the format level {@code GATEWAY} on. */
+    sealed interface TrafficRequest extends DeploymentRequest {}
+
+    record SetMaintenance(boolean on) implements TrafficRequest {}
+
+    /** @param staged the version that was checked; no other gets a share */
+    record SetStagedShare(int staged, int percent) implements TrafficRequest {}
 
     record Get() implements DeploymentRequest {}
 }

@@ -19,6 +19,7 @@ import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.PublicPort;
 import io.lazuli.host.Tenancy;
+import io.lazuli.host.TrafficState;
 import io.lazuli.host.VolumeVersion;
 import io.lazuli.kernel.wire.WireMessage;
 import java.util.LinkedHashMap;
@@ -58,12 +59,13 @@ import java.util.stream.Stream;
  * @param stopped whether it wants no instances and no scheduled runs
  * @param missingSettings keys of {@link Overrides} that a restore has left out, and that were not set since; only while stopped
  * @param tenure outlives a removal, unless that purges ({@link ProjectAssignment})
+ * @param traffic its share ends with the staged version, and so with the start of any update or swap
  */
 public record DeploymentState(
         Phase phase, long revision, String name, String requestId, String packageDigest, long createdAtMillis,
         long deployedRevision, List<RoleSpec> roles, Map<String, Long> restarts, Map<String, List<EndedNode>> endedNodes,
         Versions versions, Disposal disposal, boolean stopped, List<String> missingSettings, Tenure tenure,
-        Autoscaling autoscaling, Optional<BuildLedger> builds) implements WireMessage {
+        Autoscaling autoscaling, Optional<BuildLedger> builds, TrafficState traffic) implements WireMessage {
 
     public enum Phase { ABSENT, ACTIVE, REMOVING }
 
@@ -98,6 +100,8 @@ public record DeploymentState(
             versions = phase == Phase.ABSENT || packageDigest.isEmpty() ? Versions.NONE
                     : Versions.first(requestId, packageDigest, Overrides.UNKNOWN, createdAtMillis);
         }
+        traffic = TrafficState.orLive(traffic);
+        traffic = versions.staged().isPresent() ? traffic : traffic.withStagedPercent(0);
     }
 
     public static DeploymentState absent(String name) {
@@ -106,7 +110,7 @@ public record DeploymentState(
 
     private static DeploymentState absent(String name, long revision, Tenure tenure) {
         return new DeploymentState(Phase.ABSENT, revision, name, "", "", 0, 0, List.of(), Map.of(), Map.of(), Versions.NONE,
-                Disposal.KEEP, false, List.of(), tenure, Autoscaling.NONE, Optional.empty());
+                Disposal.KEEP, false, List.of(), tenure, Autoscaling.NONE, Optional.empty(), TrafficState.LIVE);
     }
 
     public Decision decide(DeploymentRequest request, int maxInstancesPerRole, long nowMillis) {
@@ -114,7 +118,7 @@ public record DeploymentState(
             case DeploymentRequest.Deploy deploy -> deploy(deploy, nowMillis);
             case DeploymentRequest.Restore restore -> phase == Phase.ABSENT
                     ? Decision.persist(new DeploymentEvent.Restored(restore.requestId(), restore.roles(),
-                            restore.createdAtMillis(), restore.history(), restore.missingSettings()))
+                            restore.createdAtMillis(), restore.history(), restore.missingSettings(), restore.maintenance()))
                     : taken(restore.requestId());
             case DeploymentRequest.SetStopped wanted ->
                     phase == Phase.ACTIVE ? StopRules.decide(this, wanted.stopped(), nowMillis) : notFound();
@@ -139,6 +143,8 @@ public record DeploymentState(
                     ? Decision.persist(new Removed(nowMillis)) : Decision.nothing();
             case DeploymentRequest.UpdateRequest update -> phase == Phase.ACTIVE ? new UpdateTransitions(this).decide(update, nowMillis) : notFound();
             case DeploymentRequest.ChangeBuilds wanted -> phase == Phase.ACTIVE ? Decision.nothing() : notFound();
+            case DeploymentRequest.TrafficRequest wanted ->
+                    phase == Phase.ACTIVE ? TrafficRules.decide(this, wanted, nowMillis) : notFound();
             case DeploymentRequest.Get get -> Decision.nothing();
         };
     }
@@ -225,11 +231,12 @@ public record DeploymentState(
             case Deployed e -> new DeploymentState(
                     Phase.ACTIVE, next, name, e.requestId(), e.packageDigest(), e.atMillis(), next, e.roles(),
                     Map.of(), Map.of(), Versions.first(e.requestId(), e.packageDigest(), e.overrides(), e.atMillis()), disposal,
-                    false, List.of(), tenure.heldBy(tenancy()), Autoscaling.NONE, Optional.empty());
+                    false, List.of(), tenure.heldBy(tenancy()), Autoscaling.NONE, Optional.empty(), TrafficState.LIVE);
             case DeploymentEvent.Restored e -> new DeploymentState(
                     Phase.ACTIVE, next, name, e.requestId(), e.history().getLast().packageDigest(), e.createdAtMillis(), next,
                     e.roles(), Map.of(), Map.of(), Versions.of(e.history()), disposal, true, e.missingSettings(),
-                    tenure.heldBy(tenancy()), Autoscaling.NONE, Optional.empty());
+                    tenure.heldBy(tenancy()), Autoscaling.NONE, Optional.empty(), new TrafficState(e.maintenance(), 0));
+            case DeploymentEvent.TrafficChanged e -> withTraffic(e.traffic());
             case DeploymentEvent.StoppedChanged e -> AutoCounts.stopped(this, e.stopped());
             case DeploymentEvent.AutoScaled e -> AutoCounts.apply(this, e);
             case DeploymentEvent.RuleResumed e -> AutoCounts.resumed(this, e.role());
@@ -246,11 +253,11 @@ public record DeploymentState(
             case DeploymentEvent.UpdateStarted e when phase == Phase.ABSENT -> new DeploymentState(
                     Phase.ACTIVE, revision, name, e.requestId(), e.update().target().packageDigest(), e.atMillis(), next, List.of(),
                     Map.of(), Map.of(), Versions.NONE, disposal, false, List.of(), tenure.heldBy(tenancy()),
-                    Autoscaling.NONE, Optional.empty()).apply(e);
+                    Autoscaling.NONE, Optional.empty(), TrafficState.LIVE).apply(e);
             case DeploymentEvent.UpdateEvent e -> new UpdateTransitions(this).apply(e);
             case RemovalRequested e -> new DeploymentState(
                     Phase.REMOVING, next, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts, endedNodes,
-                    versions, e.disposal(), stopped, missingSettings, tenure, autoscaling, builds);
+                    versions, e.disposal(), stopped, missingSettings, tenure, autoscaling, builds, traffic);
             case Removed e ->
                     absent(name, next, disposal == Disposal.PURGE ? new Tenure(Tenancy.DEFAULT, revision, false) : tenure);
         };
@@ -260,7 +267,13 @@ public record DeploymentState(
         return new DeploymentState(
                 phase, revision + 1, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts,
                 endedNodes, origin.exists() ? versions.withLastEntry(entry -> entry.withOrigin(origin)) : versions, disposal,
-                stopped, missingSettings, tenure, autoscaling, Optional.of(ledger));
+                stopped, missingSettings, tenure, autoscaling, Optional.of(ledger), traffic);
+    }
+
+    private DeploymentState withTraffic(TrafficState other) {
+        return new DeploymentState(
+                phase, revision + 1, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts,
+                endedNodes, versions, disposal, stopped, missingSettings, tenure, autoscaling, builds, other);
     }
 
     /** All instances start anew. Copies of two versions need two new generations, which the revision must cover. */
@@ -272,7 +285,7 @@ public record DeploymentState(
         return new DeploymentState(
                 phase, revision + 2, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarted.restarts,
                 restarted.endedNodes, restarted.versions, disposal, stopped, missingSettings, tenure.heldBy(other), autoscaling,
-                builds);
+                builds, traffic);
     }
 
     public Tenancy tenancy() {
@@ -316,14 +329,14 @@ public record DeploymentState(
         return new DeploymentState(
                 phase, revision + 1, name, requestId, current.packageDigest(), createdAtMillis, deployedRevision, current.roles(),
                 current.generations(), current.endedNodes(), others.withCurrent(current), disposal, stopped,
-                StopRules.stillMissing(missingSettings, current), tenure, autoscaling, builds);
+                StopRules.stillMissing(missingSettings, current), tenure, autoscaling, builds, traffic);
     }
 
     /** At the same revision. */
     DeploymentState with(boolean nowStopped, Autoscaling other) {
         return new DeploymentState(
                 phase, revision, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts, endedNodes,
-                versions, disposal, nowStopped, missingSettings, tenure, other, builds);
+                versions, disposal, nowStopped, missingSettings, tenure, other, builds, traffic);
     }
 
     /** Whether nothing has happened since its creation, except that it has got its {@link BuildLedger}. */

@@ -32,7 +32,7 @@ public final class WebRoles {
     /** What gateways route now: production first, then what is staged. */
     public static List<WebRoleInfo> served(DeploymentState state) {
         List<String> onDemand = AutoCounts.following(state).stream().map(RoleSpec::name).toList();
-        return byVersions(state).stream()
+        return byVersions(state).stream().map(role -> role.staged() ? role : role.withTraffic(state.traffic()))
                 .map(role -> !role.staged() && onDemand.contains(role.role()) ? role.withOnDemand(true) : role).toList();
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.deployment.DeploymentEvent;
 import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.host.TrafficState;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,6 +21,7 @@ final class RestoreFormat {
         ArrayNode history = json.putArray("history");
         event.history().forEach(entry -> UpdateFormat.writeEntry(history.addObject(), entry));
         event.missingSettings().forEach(json.putArray("missingSettings")::add);
+        TrafficFormat.write(json, new TrafficState(event.maintenance(), 0));
     }
 
     static DeploymentEvent.Restored restored(JsonNode json) {
@@ -27,7 +29,8 @@ final class RestoreFormat {
         DurableFormat.field(json, "history").forEach(entry -> history.add(UpdateFormat.entry(entry)));
         return new DeploymentEvent.Restored(
                 DurableFormat.text(json, "requestId"), DurableFormat.roles(DurableFormat.field(json, "roles")),
-                DurableFormat.number(json, "createdAtMillis"), history, missingSettings(json));
+                DurableFormat.number(json, "createdAtMillis"), history, missingSettings(json),
+                TrafficFormat.traffic(json).maintenance());
     }
 
     /** Nothing for a deployment that runs. */

@@ -161,7 +161,9 @@ public record DeploymentRoutes(
                 role.image().digest().isEmpty() ? null : image(role.image()))).toList();
         return new Deployment(info.name(), info.packageDigest(), info.createdAtMillis(), info.removing(), roles,
                 info.stopped() ? true : null, info.stopped() ? info.missingSettings() : null,
-                info.project().equals(Resource.DEFAULT_PROJECT) ? null : info.project());
+                info.project().equals(Resource.DEFAULT_PROJECT) ? null : info.project(),
+                info.traffic().maintenance() ? true : null,
+                info.traffic().stagedPercent() > 0 ? info.traffic().stagedPercent() : null);
     }
 
     static Deployment.Image image(ImageOptions image) {

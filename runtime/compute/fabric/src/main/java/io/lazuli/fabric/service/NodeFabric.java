@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.access.IsolationApi;
 import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.fabric.TrafficSurvey;
 import io.lazuli.fabric.Fabric;
 import io.lazuli.fabric.api.Backlogs;
 import io.lazuli.fabric.api.BuildResults;
@@ -24,6 +25,7 @@ import io.lazuli.fabric.routes.DrainRoutes;
 import io.lazuli.fabric.routes.JobRoutes;
 import io.lazuli.fabric.routes.PackageRoutes;
 import io.lazuli.fabric.routes.RebalanceRoutes;
+import io.lazuli.fabric.routes.TrafficRoutes;
 import io.lazuli.fabric.routes.UpdateRoutes;
 import io.lazuli.fabric.service.blobs.CloudBlobFeeds;
 import io.lazuli.fabric.service.blobs.FeedSettings;
@@ -150,6 +152,7 @@ public final class NodeFabric implements Service {
             new UpdateRoutes(fabric, packages, urls::of,
                     () -> node.all(BuildResults.class).stream().findAny().orElse(BuildResults.NONE)).addTo(routes);
             new PackageRoutes(packages, fabric).addTo(routes);
+            new TrafficRoutes(fabric, node.require(TrafficSurvey.class)).addTo(routes);
             new JobRoutes(fabric).addTo(routes);
             new RebalanceRoutes(fabric).addTo(routes);
             new DrainRoutes(fabric, node.require(Hooks.CloudNodes.class)::list,

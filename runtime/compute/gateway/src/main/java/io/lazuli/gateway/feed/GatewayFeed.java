@@ -2,6 +2,7 @@ package io.lazuli.gateway.feed;
 
 import io.lazuli.gateway.Gateway;
 import io.lazuli.gateway.RequestPage;
+import io.lazuli.gateway.visits.VisitReport;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.Route;
 import io.lazuli.host.WebInstance;
@@ -65,6 +66,9 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
             implements Command, WireMessage {}
 
     record NodeRequests(NodeId node, RequestPage page) implements WireMessage {}
+
+    /** From the format level {@code GATEWAY} on. */
+    record ReadVisits(String deployment, ActorRef<VisitReport> replyTo) implements Command, WireMessage {}
 
     private record Listed(Receptionist.Listing listing) implements Command {}
 
@@ -153,6 +157,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
             }
             case Bound bound -> onBound(bound.failure());
             case Tick tick -> onTick();
+            case ReadVisits read -> gateway.visits(read.deployment()).thenAccept(read.replyTo()::tell);
             case ReadRequests read -> read.replyTo().tell(new NodeRequests(state.node(), gateway.requests(
                     read.deployment(), read.afterSequences().getOrDefault(state.node().value(), -1L), read.maxEntries())));
         }

@@ -32,7 +32,8 @@ public record GatewayRoutes(GatewayView gateways) {
 
     private static GatewayApi.Request request(LoggedRequest logged) {
         return new GatewayApi.Request(logged.atMillis(), logged.method(), logged.path(), logged.status(), logged.durationMicros(),
-                logged.role(), logged.instance(), logged.requestId());
+                logged.role(), logged.instance(), logged.requestId(), logged.staged() ? true : null,
+                logged.maintenance() ? true : null);
     }
 
     /** Such as {@code node-1:17,node-2:4}. */

@@ -1,10 +1,12 @@
 package io.lazuli.gateway.service;
 
 import com.typesafe.config.Config;
+import io.lazuli.api.fabric.TrafficSurvey;
 import io.lazuli.gateway.Gateway;
 import io.lazuli.gateway.GatewayLocation;
 import io.lazuli.gateway.GatewaySettings;
 import io.lazuli.gateway.feed.CloudRequestLog;
+import io.lazuli.gateway.feed.CloudTrafficSurvey;
 import io.lazuli.gateway.feed.EdgeState;
 import io.lazuli.gateway.routes.GatewayRoutes;
 import io.lazuli.gateway.routes.GatewayView;
@@ -68,6 +70,7 @@ public final class NodeGateway implements Service {
         node.provide(Hooks.RoutedHosts.class, gateway::hosts);
         node.provide(Hooks.TlsPortHosts.class, gateway::tlsPortHosts);
         node.require(CloudTls.class).certificates().useRoutes(gateway::hosts);
+        node.provide(TrafficSurvey.class, new CloudTrafficSurvey(node.system()));
         node.provide(WebUrls.class, view::urls);
         node.routes(routes -> new GatewayRoutes(view).addTo(routes));
     }

@@ -95,5 +95,6 @@ record RunningGateway(Gateway gateway, GatewayLocation place, EdgeState state, C
         DemandSamples.addTo(samples, gateway.loads());
         catalogs.addTo(samples);
         gateway.addPortSamples(samples);
+        gateway.addVisitSamples(samples);
     }
 }

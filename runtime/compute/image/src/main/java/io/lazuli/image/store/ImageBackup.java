@@ -144,8 +144,8 @@ record ImageBackup(ImageBlobs blobs, UploadReceipts receipts, ImageReferences re
             throw new BackupException(Reason.FAILED, "the backup lacks a part of the deployment's image, or its restore has"
                     + " taken longer than lazuli.images.upload-grace");
         }
-        return new SavedDeployment(
-                saved.createdAtMillis(), versions, saved.missingSettings(), saved.databases(), saved.buildOptions());
+        return new SavedDeployment(saved.createdAtMillis(), versions, saved.missingSettings(), saved.databases(),
+                saved.buildOptions(), saved.maintenance());
     }
 
     @Override

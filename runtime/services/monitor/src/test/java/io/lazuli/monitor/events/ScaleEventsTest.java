@@ -16,6 +16,7 @@ import io.lazuli.fabric.api.ScaleDecision;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.ScaleRule;
+import io.lazuli.host.TrafficState;
 import io.lazuli.monitor.events.EventLog.Event;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,7 +124,8 @@ class ScaleEventsTest {
         RoleInfo web = new RoleInfo("web", RoleKind.WEB, count, 0, List.of(), "",
                 Optional.ofNullable(mode).map(known -> new RoleScaling(ScaleRule.NONE, known, kept)));
         DeploymentInfo shop = new DeploymentInfo(
-                "shop", "", createdAtMillis, false, List.of(web), mode == STOPPED, List.of(), "red", mode == HELD);
+                "shop", "", createdAtMillis, false, List.of(web), mode == STOPPED, List.of(), "red", mode == HELD,
+                TrafficState.LIVE);
         List<InstanceInfo> instances = IntStream.range(0, failing).mapToObj(index -> new InstanceInfo(
                 new InstanceKey("shop", "web", index), Optional.empty(), Optional.empty(), InstancePhase.CYCLING, 1, 0, "crash"))
                 .toList();

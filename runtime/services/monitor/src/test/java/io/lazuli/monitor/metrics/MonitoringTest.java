@@ -134,6 +134,7 @@ class MonitoringTest {
                 queue(queuePort, name).put("hello");
             }
             end(monitoring.gatewayRequests().begin("shop", new DefaultHttpHeaders()));
+            endStagedErrorAndMaintenanceAnswer(monitoring.gatewayRequests());
             int port = await(monitoring.endpoint().listen(vertx, HOST, 0));
             String named = Files.readString(Path.of("../../../conf/monitoring/dashboard.json"))
                     + Files.readString(Path.of("../../../conf/monitoring/alerts.yml"));
@@ -144,6 +145,9 @@ class MonitoringTest {
                 BoundedLabelsTest.assertShows(text,
                         "storage_request_duration_seconds_count{operation='put_message',service='queue',status='201'} 4",
                         "gateway_request_duration_seconds_count{deployment='shop',role='web',status='2xx'} 1",
+                        "gateway_request_duration_seconds_count{deployment='shop',role='web',status='5xx'} 1",
+                        "gateway_staged_request_duration_seconds_count{deployment='shop',role='web',status='5xx'} 1",
+                        "gateway_maintenance_answers_total{deployment='shop',role='web'} 1.0",
                         "queue_messages{account='devstoreaccount1',queue='long'} 3.0",
                         "queue_messages{account='other',queue='other'} 1.0", "raft_leader{group='0'} 1.0");
                 // The other metrics come from services of their own, and are tested there.
@@ -201,6 +205,14 @@ class MonitoringTest {
         new QueueSamples(stack.stores.rowStore(), () -> true, 100, new ManualClock(nowMillis)).accept(samples);
         BoundedLabelsTest.assertShows(
                 samples.text(), "queue_oldest_message_age_seconds{account='ages',queue='aging'} " + seconds);
+    }
+
+    private static void endStagedErrorAndMaintenanceAnswer(RequestObserver observer) {
+        for (boolean staged : List.of(true, false)) {
+            observer.begin("shop", new DefaultHttpHeaders()).end(
+                    new LoggedRequest(0, "GET", "/", 503, 6, "web", "", "abc", staged, !staged),
+                    new RequestObserver.Times(1, 2, 3, 1));
+        }
     }
 
     private static void end(RequestObserver.Observation web) {

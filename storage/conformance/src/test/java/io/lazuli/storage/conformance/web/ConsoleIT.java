@@ -65,6 +65,10 @@ class ConsoleIT {
     class Deployments extends DeploymentTests {}
 
     @Nested
+    @Tag(Area.GATEWAY)
+    class Traffic extends TrafficTests {}
+
+    @Nested
     @Tag(Area.CONSOLE)
     class BlobSources extends BlobSourceTests {}
 

@@ -22,6 +22,7 @@ import { logsTab } from './logs.js';
 import { deploymentBadge, deploymentHref, projectOf, shortDigest, staleNotice } from './parts.js';
 import { requestsTab } from './requests.js';
 import { settingsTab } from './settings.js';
+import { maintenanceNotice, trafficTab } from './traffic.js';
 import { readTroubles, troubleNotice } from './troubles.js';
 import { updatePanel } from './update.js';
 
@@ -31,6 +32,7 @@ const TABS = [
   { id: 'instances', label: 'Instances', show: instancesTab },
   { id: 'logs', label: 'Logs', show: logsTab },
   { id: 'requests', label: 'Requests', show: requestsTab, needs: role => role.urls },
+  { id: 'traffic', label: 'Traffic', show: trafficTab, needs: role => role.urls?.length > 0 },
   { id: 'entities', label: 'Entities', show: entitiesTab, needs: role => role.kind === 'entity', grant: 'operator' },
   { id: 'jobs', label: 'Jobs', show: jobsTab, needs: role => role.kind === 'job' },
   { id: 'builds', label: 'Builds', show: (view, live) => buildsCard(view, live.name) },
@@ -78,7 +80,7 @@ export async function showDeployment(view) {
     const offered = allowed.filter(tab => tab === current || !tab.needs || deployment.roles.some(tab.needs));
     patch(sections, tabs(offered, current.id));
   });
-  view.root.append(stale, stopped, updatePanel(live), failing, sections);
+  view.root.append(stale, stopped, maintenanceNotice(live), updatePanel(live), failing, sections);
   if (live.may('operator')) acceptDrops(view.root, files => deployFiles(files, name));
   const content = await current.show(view, live).catch(error => errorState(error, view.reload));
   view.root.append(...[content].flat(), ...current === TABS[0] ? [volumesCard(view, name), pastCard(view, live)] : []);

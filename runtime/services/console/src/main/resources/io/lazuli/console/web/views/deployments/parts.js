@@ -50,6 +50,7 @@ export function deploymentBadge(deployment, instances, troubles, update) {
   if (update?.stage === 'reverting') return badge('Undoing an update', 'warn');
   if (update) return badge('Updating', 'info');
   if (instances.some(isTroubled)) return ready > 0 ? badge('Degraded', 'warn') : badge('Failing', 'bad');
+  if (deployment.maintenance) return badge('In maintenance', 'warn');
   if (troubles.length > 0) return badge('Needs attention', 'warn');
   if (ready < wanted) return badge('Starting', 'info');
   return wanted > 0 ? badge('Running', 'ok') : badge('Idle');

@@ -11,6 +11,9 @@ const MAX_REQUESTS = 1000;
 
 const statusTone = status => status >= 500 ? 'bad' : status >= 400 ? 'warn' : status >= 200 && status < 300 ? 'ok' : 'neutral';
 
+const servedBy = ({ instance, staged, maintenance }) =>
+  maintenance ? 'maintenance' : `${instance || '–'}${staged ? ' (staged)' : ''}`;
+
 export async function requestsTab(view, live) {
   let requests = [];
   let marker = '';
@@ -29,7 +32,7 @@ export async function requestsTab(view, live) {
       { title: 'Request', cell: ({ method, path }) => h('span', { class: 'mono' }, `${method} `, userText(path)) },
       { title: 'Status', cell: ({ status }) => badge(status, statusTone(status)) },
       { title: 'Took', align: 'right', class: 'nowrap', cell: ({ durationMicros }) => formatDuration(durationMicros / 1000) },
-      { title: 'Instance', class: 'nowrap', cell: ({ instance }) => instance || '–' },
+      { title: 'Instance', class: 'nowrap', cell: servedBy },
       {
         title: 'Time', class: 'nowrap',
         cell: ({ atMillis }) => h('span', { title: formatTime(atMillis) }, formatTime(atMillis).slice(11)),
@@ -46,7 +49,7 @@ export async function requestsTab(view, live) {
     const shown = requests.filter(({ searched }) => words.every(word => searched.includes(word)));
     const millis = shown.map(request => request.durationMicros / 1000).sort((a, b) => a - b);
     const percentile = fraction => formatDuration(millis[Math.ceil(fraction * millis.length) - 1]);
-    const failed = shown.filter(({ status }) => status >= 500).length;
+    const failed = shown.filter(({ status, maintenance }) => status >= 500 && !maintenance).length;
     count.update({
       value: formatNumber(shown.length), hint: shown.length > 0 ? `since ${formatTime(shown.at(-1).atMillis)}` : '',
     });
@@ -64,7 +67,7 @@ export async function requestsTab(view, live) {
     marker = page.nextMarker;
     const fresh = page.requests.map(one => ({
       ...one, serial: serial++,
-      searched: `${one.method} ${one.path} ${one.status} ${one.instance} ${one.requestId}`.toLowerCase(),
+      searched: `${one.method} ${one.path} ${one.status} ${servedBy(one)} ${one.requestId}`.toLowerCase(),
     }));
     requests = [...fresh.reverse(), ...requests].sort((a, b) => b.atMillis - a.atMillis).slice(0, MAX_REQUESTS);
     stale.show();

@@ -91,5 +91,6 @@ function stagedNotice(live) {
     actions: live.may('operator') && [button('Discard', { small: true, onclick: () => void discardStaged(live) }),
       button('Swap', { small: true, kind: 'primary', onclick: () => void swap(live) })],
   }, `${ready} of ${plural(live.staged.length, 'instance')} ready. `,
+    live.deployment.stagedPercent && `It has ${live.deployment.stagedPercent}% of the visitors. `,
     stagedRoles.flatMap(role => role.urls).map(url => [address(url), ' ']));
 }
