@@ -66,8 +66,9 @@ class RelayLinkTest extends GatewayFixture {
     private static final NodeId NODE = new NodeId("node-1");
     private static final String OWN_RELAY = LOOPBACK + ":1";
 
-    private final VertxInternal loops = NativeLoops.create(1);
-    private final EventLoop loop = loops.nettyEventLoopGroup().next();
+    private final VertxInternal nativeLoops = NativeLoops.create(1);
+    private VertxInternal loops = nativeLoops;
+    private EventLoop loop = loops.nettyEventLoopGroup().next();
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     private NodeTls gatewayTls = tls(identity(CA, LOOPBACK), true);
     private NodeTls relayTls = tls(identity(CA, LOOPBACK), true);
@@ -76,7 +77,7 @@ class RelayLinkTest extends GatewayFixture {
 
     @BeforeEach
     void openTap() throws IOException {
-        closedLater(() -> NativeLoops.close(loops));
+        closedLater(() -> NativeLoops.close(nativeLoops));
         tap = closedLater(new RelayTap());
     }
 
@@ -210,6 +211,17 @@ class RelayLinkTest extends GatewayFixture {
         talk(dial(first.ready()).orElseThrow());
         talk(dial(first.ready()).orElseThrow());
         assertEquals(4, tap.handshakes());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void bothFormsServeWithoutTheNativeTransport(boolean links) throws Exception {
+        loops = (VertxInternal) plainVertx();
+        loop = loops.nettyEventLoopGroup().next();
+        startRelay(links);
+        talk(dial(first.ready()).orElseThrow());
+        assertEquals(Optional.empty(), dial(instance(0, reservePort(), InstanceState.READY)));
+        assertEquals(links ? 1 : 3, tap.handshakes());
     }
 
     @Test
