@@ -5,11 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.lazuli.gateway.http.RequestDecoder;
 import io.lazuli.gateway.http2.Http2Session;
+import io.lazuli.service.network.PortTunnels;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -83,6 +88,17 @@ class ClientSessionTest extends NetworkFixture {
         first.asked().ok("inside");
         assertEquals("inside", client.expect(200, stream));
         assertFreeSlots(2, client);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aTunnelAnswersThePreface() throws Exception {
+        start("", PRIVATE_WEB);
+        PortTunnels.Tunnel tunnel = await(gateway.tunnels().open(
+                new PortTunnels.Target(TEAM, "shop", "web", OptionalInt.empty(), "http"), InetAddress.getLoopbackAddress()));
+        await(tunnel.write(ByteBufUtil.getBytes(Http2CodecUtil.connectionPrefaceBuf())));
+        assertEquals(Http2FrameTypes.SETTINGS, await(tunnel.read()).orElseThrow()[3]);
+        tunnel.close();
     }
 
     @Test
