@@ -114,7 +114,8 @@ final class SessionCodec extends Http2ConnectionHandler {
 
     @Override
     protected void onConnectionError(ChannelHandlerContext ignored, boolean outbound, Throwable cause, Http2Exception error) {
-        if (ended) {
+        // An instance may have answered before it closed. Reading finds that answer, and then the end of the connection.
+        if (ended || (outbound && cause instanceof IOException && !context.channel().config().isAutoClose())) {
             return;
         }
         if (error == null && !(cause instanceof IOException)) {
