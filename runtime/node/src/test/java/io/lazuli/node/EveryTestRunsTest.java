@@ -37,7 +37,8 @@ class EveryTestRunsTest {
     private static final Set<String> CLOUDS_OF_VERIFY =
             Set.of("DeclarationsTest", "RunningServicesTest", "RightsTest", "TutorialIT", "DemoIT");
     private static final String PROMISES = "PROMISES";
-    private static final Pattern HAS_TESTS = annotation("Test|ParameterizedTest|RepeatedTest|TestFactory|ArchTest|Nested");
+    private static final Pattern HAS_TESTS =
+            annotation("Test|OverProtocols|OverHttp1|ParameterizedTest|RepeatedTest|TestFactory|ArchTest|Nested");
     /** A condition on the operating system is allowed: it says what a test needs. */
     private static final Pattern GATE =
             annotation("Disabled|ArchIgnore|(En|Dis)abledIf(SystemPropert(y|ies)|EnvironmentVariables?)?");

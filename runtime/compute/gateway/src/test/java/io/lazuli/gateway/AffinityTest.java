@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.InstanceState;
 import java.io.IOException;
-import org.junit.jupiter.api.Test;
 
 class AffinityTest extends GatewayFixture {
 
@@ -32,7 +31,7 @@ class AffinityTest extends GatewayFixture {
         return client.head();
     }
 
-    @Test
+    @OverProtocols
     void aBrowserStaysWithItsInstanceAndMovesForGoodWhenThatStops() throws Exception {
         String cookie = begin();
         for (int i = 0; i < 4; i++) {
@@ -47,7 +46,7 @@ class AffinityTest extends GatewayFixture {
         }
     }
 
-    @Test
+    @OverProtocols
     void theCookieNamesTheInstanceThatAnswered() throws Exception {
         String cookie = begin();
         Wire client = client().request("GET /", cookie);
@@ -57,7 +56,7 @@ class AffinityTest extends GatewayFixture {
         assertNull(ask(first, cookie).get("Set-Cookie"));
     }
 
-    @Test
+    @OverProtocols
     void aKeptConnectionThatBreaksDoesNotMoveTheBrowser() throws Exception {
         String cookie = begin();
         Wire client = client().request("GET /", cookie);
@@ -70,7 +69,7 @@ class AffinityTest extends GatewayFixture {
         assertNull(client.head().get("Set-Cookie"));
     }
 
-    @Test
+    @OverProtocols
     void aBrowserKeepsItsInstanceWhenItTurnsToHttps() throws Exception {
         String cookie = begin();
         String secure = ask(first, cookie, "X-Forwarded-Proto: https").get("Set-Cookie");
@@ -78,7 +77,7 @@ class AffinityTest extends GatewayFixture {
         assertNull(ask(first, sentBack(secure), "X-Forwarded-Proto: https").get("Set-Cookie"));
     }
 
-    @Test
+    @OverHttp1(OverHttp1.WEBSOCKET)
     void aWebSocketGetsTheCookie() throws Exception {
         start("");
         list(first.ready(Trait.AFFINITY));
@@ -87,7 +86,7 @@ class AffinityTest extends GatewayFixture {
         assertTrue(client.head().get("Set-Cookie").startsWith("lazuli-affinity-"));
     }
 
-    @Test
+    @OverProtocols
     void aRoleWithoutAffinitySetsNothing() throws Exception {
         start("");
         Wire.Head answer = ask(first, "Accept: */*");

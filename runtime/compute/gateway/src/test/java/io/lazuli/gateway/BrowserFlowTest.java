@@ -13,7 +13,6 @@ import io.lazuli.security.identity.IdentityException;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Test;
 
 /** The paths below {@code /.auth}. */
 class BrowserFlowTest extends SignInFixture {
@@ -25,7 +24,7 @@ class BrowserFlowTest extends SignInFixture {
         return "Cookie: " + answer.get("Set-Cookie").split(";", 2)[0];
     }
 
-    @Test
+    @OverProtocols
     void aBrowserReturnsToThePageThatItAskedFor() throws Exception {
         start(STAFF);
         Wire.Head toIssuer = answer(302, "GET /cart?item=7", PAGE);
@@ -47,7 +46,7 @@ class BrowserFlowTest extends SignInFixture {
         answer(403, "GET /.auth/me", cookie("bob"));
     }
 
-    @Test
+    @OverProtocols
     void aLinkMayNameAProvider() throws Exception {
         start(OPTIONAL);
         for (String path : List.of("", "/", "/aad", "/local")) {
@@ -65,13 +64,13 @@ class BrowserFlowTest extends SignInFixture {
         passes("GET /.auth/login");
     }
 
-    @Test
+    @OverProtocols
     void anOptionalSignInTellsARefusedPersonSo() throws Exception {
         start(OPTIONAL);
         answer(403, CALLBACK + "bob", sentBack(answer(302, "GET /.auth/login")));
     }
 
-    @Test
+    @OverProtocols
     void redirectsLeadOnlyToTheSameHost() throws Exception {
         start(STAFF);
         for (String elsewhere : List.of("http://other.test/", "//other.test", ORIGIN + ".other.test/", ORIGIN + "@other.test",
@@ -87,7 +86,7 @@ class BrowserFlowTest extends SignInFixture {
         assertEquals("/", identities.begun.returnTo());
     }
 
-    @Test
+    @OverProtocols
     void noFlowBeginsWhereAStrangerCouldListen() throws Exception {
         start("public-ports = [8443], trusted-proxies = [\"127.0.0.1\"]", false, clock);
         guard(STAFF);
@@ -102,7 +101,7 @@ class BrowserFlowTest extends SignInFixture {
         }
     }
 
-    @Test
+    @OverProtocols
     void byHttpsOnlyCookiesOfTheHostItselfCount() throws Exception {
         start("trusted-proxies = [\"127.0.0.1\"]");
         guard(STAFF);
@@ -114,7 +113,7 @@ class BrowserFlowTest extends SignInFixture {
         passes("GET /", https, sentBack(back));
     }
 
-    @Test
+    @OverProtocols
     void eachRoleOfAHostHasItsFlowBelowItsPrefixAndNoRouteTakesThat() throws Exception {
         start(STAFF);
         gateway.update(List.of(SHOP.withSignIn(STAFF), routed("blog", "shop.localhost/blog").withSignIn(STAFF),
@@ -130,7 +129,7 @@ class BrowserFlowTest extends SignInFixture {
         return new WebRoleInfo(deployment, "web", List.of(Route.parse(route)), "");
     }
 
-    @Test
+    @OverProtocols
     void signingOutEndsTheSessionUnlessAnotherPageHasAskedForIt() throws Exception {
         start(STAFF);
         for (String foreign : List.of("Sec-Fetch-Site: same-site", "Referer: " + ORIGIN + ".other.test/", PAGE)) {
@@ -147,14 +146,14 @@ class BrowserFlowTest extends SignInFixture {
         assertFalse(signedOutPage("Cookie: a=1").contains(FakeIdentities.ISSUER));
     }
 
-    @Test
+    @OverProtocols
     void aSignOutThatWasNotStoredIsNotReported() throws Exception {
         start(STAFF);
         identities.store = CompletableFuture.failedFuture(IdentityException.unavailable("The store is away."));
         assertNull(answer(503, "POST /.auth/logout", cookie("alice")).get("Set-Cookie"));
     }
 
-    @Test
+    @OverProtocols
     void aBrowserThatSignsOutWithoutASessionHereIsNotSignedInUnasked() throws Exception {
         start(STAFF);
         String marked = sentBack(answer(303, "POST /.auth/logout"));

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.api.Test;
 
 class CompressionTest extends GatewayFixture {
 
@@ -52,13 +51,13 @@ class CompressionTest extends GatewayFixture {
         }
     }
 
-    @Test
+    @OverProtocols
     void itIsOffByDefault() throws Exception {
         start("");
         assertFalse(isGzip(fetch(HTML, ACCEPTS)));
     }
 
-    @Test
+    @OverProtocols
     void cachesCanTellBothFormsApart() throws Exception {
         startCompressing();
         String answer = HTML + "\nETag: \"v1\"\nVary: Cookie\nAccept-Ranges: bytes";
@@ -72,7 +71,7 @@ class CompressionTest extends GatewayFixture {
         assertEquals(plain.get("Vary"), compressed.get("Vary"));
     }
 
-    @Test
+    @OverProtocols
     void conditionsReachTheRoleWithItsOwnTagsExceptForRanges() throws Exception {
         startCompressing();
         Wire client = client().request("GET /", ACCEPTS, "If-None-Match: \"v0\", W/" + OUR_TAG, "If-Match: " + OUR_TAG,
@@ -85,7 +84,7 @@ class CompressionTest extends GatewayFixture {
         assertEquals(OUR_TAG, client.head().get("ETag"));
     }
 
-    @Test
+    @OverProtocols
     void whatMustKeepItsBytesPassesAsItIs() throws Exception {
         startCompressing();
         for (String answer : List.of(HTML + "\nContent-Encoding: br", HTML + "\nCache-Control: private, No-Transform",
@@ -97,7 +96,7 @@ class CompressionTest extends GatewayFixture {
         assertFalse(isGzip(fetch(HTML, ACCEPTS, "Range: bytes=0-")));
     }
 
-    @Test
+    @OverProtocols
     void anotherSiteCannotMeasureAPageWithCookies() throws Exception {
         startCompressing();
         for (String cause : List.of("Sec-Fetch-Site: cross-site", "Sec-Fetch-Site: same-site", "Origin: null",
@@ -109,7 +108,7 @@ class CompressionTest extends GatewayFixture {
         assertTrue(isGzip(fetch(HTML, ACCEPTS, "Sec-Fetch-Site: same-origin", "Cookie: a=b")));
     }
 
-    @Test
+    @OverProtocols
     void aStreamArrivesPartByPartAndACutOneNeverLooksWhole() throws Exception {
         startCompressing();
         Wire client = client().request("GET /", ACCEPTS);
@@ -124,7 +123,7 @@ class CompressionTest extends GatewayFixture {
         assertThrows(IOException.class, () -> client.body(head));
     }
 
-    @Test
+    @OverProtocols
     void encodersAreFreedWhenClientsLeave() throws Exception {
         startCompressing();
         for (int i = 0; i <= GzipEncoder.MAX_OPEN; i++) {

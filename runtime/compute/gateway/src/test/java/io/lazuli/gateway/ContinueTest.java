@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.lazuli.net.tls.TlsMode;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Requests with {@code Expect: 100-continue}. */
@@ -20,7 +19,7 @@ class ContinueTest extends GatewayFixture {
         return client().request(method + " /", "Expect: 100-continue", "Content-Length: 2");
     }
 
-    @Test
+    @OverProtocols
     void aRefusalComesWithoutA100AndEndsBothConnections() throws Exception {
         start("");
         Wire client = expecting("POST");
@@ -31,7 +30,7 @@ class ContinueTest extends GatewayFixture {
         assertEquals("", client.rest() + instance.rest());
     }
 
-    @Test
+    @OverProtocols
     void theInstanceAsksForTheBodyThroughTheRelayAndItsConnectionIsKept(@TempDir Path directory) throws Exception {
         secure(directory, TlsMode.OPTIONAL);
         start("");
@@ -46,7 +45,7 @@ class ContinueTest extends GatewayFixture {
         assertNull(instance.head().get("Expect"));
     }
 
-    @Test
+    @OverProtocols
     void aServerThatNeverSays100GetsTheBodyAfterTheTimeoutAndALate100IsDropped() throws Exception {
         start("");
         Wire client = expecting("POST");
@@ -62,7 +61,7 @@ class ContinueTest extends GatewayFixture {
         client.expect(200);
     }
 
-    @Test
+    @OverProtocols
     void aServerThatAnswersWhileItReadsGetsTheBody() throws Exception {
         start("");
         Wire client = expecting("POST");
@@ -74,7 +73,7 @@ class ContinueTest extends GatewayFixture {
         assertEquals("hi", client.read(2));
     }
 
-    @Test
+    @OverProtocols
     void aBodyThatWasNotAskedForPassesAtOnceAndSpoilsTheConnection() throws Exception {
         start("");
         Wire client = expecting("POST");
@@ -86,7 +85,7 @@ class ContinueTest extends GatewayFixture {
         assertEquals("", instance.rest());
     }
 
-    @Test
+    @OverProtocols
     void aRepeatedRequestIsAskedForItsBodyOnce() throws Exception {
         start("");
         Wire client = expecting("PUT");
@@ -103,7 +102,7 @@ class ContinueTest extends GatewayFixture {
         client.expect(200);
     }
 
-    @Test
+    @OverProtocols
     void anInstanceThatDiesBeforeIts100LeavesTheDecisionToTheNext() throws Exception {
         start("");
         Wire client = expecting("PUT");
@@ -116,7 +115,7 @@ class ContinueTest extends GatewayFixture {
         client.expect(401);
     }
 
-    @Test
+    @OverProtocols
     void aHandlerIsNotAskedButHasAMomentToRefuse() throws Exception {
         start("");
         list(second.ready(Trait.HANDLER));

@@ -21,11 +21,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 
 class FailoverTest extends GatewayFixture {
 
-    @Test
+    @OverProtocols
     void aRequestWithAKeyIsRepeatedInTheMiddleOfItsBodyWithTheSameId() throws Exception {
         start("");
         Wire client = client().request("POST /", "Idempotency-Key: 1", "Transfer-Encoding: chunked").send("2\nab\n");
@@ -42,7 +41,7 @@ class FailoverTest extends GatewayFixture {
         assertEquals("web/1", lastLogged().instance());
     }
 
-    @Test
+    @OverProtocols
     void aPlainPostAndALargeBodyAreSentOnce() throws Exception {
         start("replay.max-body-size = 4");
         assertSentOnce(client().request("POST /"));
@@ -50,7 +49,7 @@ class FailoverTest extends GatewayFixture {
         assertSentOnce(client().request("PUT /", "Transfer-Encoding: chunked").send("5\n12345\n0\n\n"));
     }
 
-    @Test
+    @OverProtocols
     void bodiesShareTheMemoryForRepeatingAndGiveItBack() throws Exception {
         start("replay.memory = 8");
         Wire holder = client().request("PUT /", "Content-Length: 5").send("12345");
@@ -73,7 +72,7 @@ class FailoverTest extends GatewayFixture {
         client.expect(502);
     }
 
-    @Test
+    @OverProtocols
     void aRequestThatBreaksEveryConnectionIsGivenUp() throws Exception {
         start("");
         Wire client = client().request("GET /");
@@ -84,7 +83,7 @@ class FailoverTest extends GatewayFixture {
         client.expect(502);
     }
 
-    @Test
+    @OverProtocols
     void aRefusedPostGoesToAnotherInstance() throws Exception {
         start("replay.memory = 0");
         WebInstance dead = instance(0, reservePort(), InstanceState.READY);
@@ -95,7 +94,7 @@ class FailoverTest extends GatewayFixture {
         assertEquals("hi", second.asked().read(2));
     }
 
-    @Test
+    @OverProtocols
     void onlyRepeatableRequestsLeaveASilentInstance() throws Exception {
         start("");
         Wire reader = client().request("GET /");
@@ -109,7 +108,7 @@ class FailoverTest extends GatewayFixture {
         assertEquals("stayed", writer.expect(200));
     }
 
-    @Test
+    @OverProtocols
     void aStoppingInstanceFinishesItsRequestsAndIsIdleThen() throws Exception {
         start("");
         Wire client = client().request("GET /old");
@@ -126,7 +125,7 @@ class FailoverTest extends GatewayFixture {
         assertEquals("", stopping.rest());
     }
 
-    @Test
+    @OverProtocols
     void aLimitedNumberOfRequestsWaitsForTheRestartOfTheOnlyInstance() throws Exception {
         start("max-waiting-requests = 1");
         list(first.as(InstanceState.STOPPING));
@@ -149,7 +148,7 @@ class FailoverTest extends GatewayFixture {
         assertTrue(late.expect(503).contains("Starting"));
     }
 
-    @Test
+    @OverHttp1("the JDK's server has no HTTP/2, and its client none by prior knowledge")
     void noPostFailsWhileRealServersAreReplacedUnderLoad() throws Exception {
         start("event-loops = 2, instance-wait = 2m", true, Clock.system());
         HttpServer server = echoServer();

@@ -1,6 +1,7 @@
 package io.lazuli.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,20 +18,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Test;
 
 class ForwardingTest extends GatewayFixture {
 
-    @Test
+    @OverProtocols
     void theInstanceGetsTheRequestAsSentWithTrueForwardedHeaders() throws Exception {
         start("");
-        Wire client = client().send("""
-                POST /a%2Fb/../\u00c3\u00a4?q=1 HTTP/1.1
-                Host: Shop.LOCALHOST.:8080
+        String hopByHop = """
                 Connection: Upgrade, HTTP2-Settings, X-Hop, Content-Length, Host
                 Upgrade: h2c
                 HTTP2-Settings: AAEA
                 X-Hop: 1
+                """;
+        Wire client = client().send("""
+                POST /a%2Fb/../\u00c3\u00a4?q=1 HTTP/1.1
+                Host: Shop.LOCALHOST.:8080
+                """ + (protocols.http1Client() ? hopByHop : "") + """
                 X-Forwarded-For: 192.0.2.1
                 X_Forwarded_Proto: https
                 X-Real-IP: 192.0.2.1
@@ -51,13 +54,20 @@ class ForwardingTest extends GatewayFixture {
         assertEquals("hi", instance.body(request));
 
         passMillis(7);
-        instance.send("HTTP/1.1 201 Made\nSet-Cookie: a\nSet-Cookie: b\nConnection: close, Hop\nHop: 1\nContent-Length: 0\n\n");
-        assertEquals(new Wire.Head("HTTP/1.1 201 Made", Map.of("Set-Cookie", "a|b", "Content-Length", "0", "X-Request-Id", id)),
+        instance.send("HTTP/1.1 201 Made\nSet-Cookie: a\nSet-Cookie: b\n"
+                + (protocols.http1Instance() ? "Connection: close, Hop\nHop: 1\n" : "") + "Content-Length: 0\n\n");
+        // HTTP/2 has no reason phrases.
+        String line = switch (protocols) {
+            case HTTP1_TO_HTTP1 -> "HTTP/1.1 201 Made";
+            case HTTP1_TO_HTTP2 -> "HTTP/1.1 201 Created";
+            case HTTP2_TO_HTTP1, HTTP2_TO_HTTP2 -> "HTTP/1.1 201";
+        };
+        assertEquals(new Wire.Head(line, Map.of("Set-Cookie", "a|b", "Content-Length", "0", "X-Request-Id", id)),
                 client.head());
         assertEquals(new LoggedRequest(1_000_007, "POST", "/a%2Fb/../%C3%A4", 201, 7000, "web", "web/0", id), lastLogged());
     }
 
-    @Test
+    @OverProtocols
     void anObserverAddsHeadersAndHearsWhereTheTimeWent() throws Exception {
         start("");
         CompletableFuture<RequestObserver.Times> heard = new CompletableFuture<>();
@@ -77,7 +87,7 @@ class ForwardingTest extends GatewayFixture {
         assertEquals(new RequestObserver.Times(0, 7_000_000, 3_000_000, 1), await(heard));
     }
 
-    @Test
+    @OverProtocols
     void aTrustedProxySpeaksForItsClient() throws Exception {
         start("trusted-proxies = [\"127.0.0.0/8\"]");
         client().request("GET /", "X-Forwarded-For: 2001:db8::1", "X-Forwarded-Proto: https", "X-Request-Id: abc");
@@ -89,28 +99,34 @@ class ForwardingTest extends GatewayFixture {
         assertTrue(request.get("Forwarded").startsWith("for=\"[2001:db8::1]\";host=\"shop.localhost\";proto=https, for=127"));
     }
 
-    @Test
-    void aRoleIsReachedByPathAndByAWholeUrl() throws Exception {
+    @OverProtocols
+    void aRoleIsReachedByPath() throws Exception {
         start("");
         get(LOOPBACK, "/.lazuli/roles/shop/web/cart?x");
         Wire.Head byPath = first.accept().head();
         assertEquals("GET /cart?x HTTP/1.1", byPath.line());
         assertEquals("/.lazuli/roles/shop/web", byPath.get("X-Forwarded-Prefix"));
+    }
+
+    @OverProtocols(http1Client = "a :path is never a whole URL")
+    void aRoleIsReachedByAWholeUrl() throws Exception {
+        start("");
         get("other", "HTTP://shop.example.test:81?x");
         Wire.Head byUrl = first.accept().head();
         assertEquals("GET /?x HTTP/1.1", byUrl.line());
         assertEquals("shop.example.test:81", byUrl.get("Host"));
     }
 
-    @Test
+    @OverProtocols
     void anInstanceMayHaveAHostName() throws Exception {
         start("");
-        list(new WebInstance(first.ready().key(), "localhost", first.ready().port(), InstanceState.READY, ""));
+        list(new WebInstance(first.ready().key(), "localhost", first.ready().port(), InstanceState.READY, "")
+                .withProtocol(first.ready().protocol(), 0));
         client().request("GET /ready");
         assertEquals("GET /ready HTTP/1.1", first.accept().head().line());
     }
 
-    @Test
+    @OverProtocols(http1Client = "streams do not wait for each other")
     void pipelinedRequestsAndAnswersWithoutABodyKeepBothConnectionsInStep() throws Exception {
         start("");
         Wire client = client().send("HEAD / HTTP/1.1\nHost: nobody\n\nHEAD / HTTP/1.1\nHost: shop.localhost\n\n");
@@ -128,14 +144,29 @@ class ForwardingTest extends GatewayFixture {
         assertEquals("last", client.expect(200));
     }
 
-    @Test
+    @OverProtocols
+    void interimAnswersAndAnswersWithoutABodyPass() throws Exception {
+        start("");
+        Wire client = client().request("HEAD /");
+        Wire instance = first.asked().send("HTTP/1.1 200 OK\nContent-Length: 9\n\n");
+        assertEquals("9", client.head().get("Content-Length"));
+        client.request("GET /");
+        instance.head();
+        instance.send("HTTP/1.1 103 Early Hints\nLink: </a.css>\n\nHTTP/1.1 304 Not Modified\nContent-Length: 9\n\n");
+        assertEquals("</a.css>", client.head().get("Link"));
+        assertEquals(304, client.head().status());
+        assertEquals(404, client.send("HEAD / HTTP/1.1\nHost: nobody\n\n").head().status());
+        assertFalse(client.hasInput());
+    }
+
+    @OverProtocols(http1Instance = "frames leave no stray bytes")
     void aConnectionWithStrayBytesIsNotUsedAgain() throws Exception {
         start("");
         client().request("HEAD /");
         assertEquals("", first.asked().ok("a body after all").rest());
     }
 
-    @Test
+    @OverProtocols(http1Instance = "an ignored body ends with its stream")
     void aConnectionIsNotUsedAgainAfterABodyThatTheInstanceMayIgnore() throws Exception {
         start("");
         Wire client = client().send("GET / HTTP/1.1\nHost: shop.localhost\nContent-Length: 2\n\nhi");
@@ -143,7 +174,7 @@ class ForwardingTest extends GatewayFixture {
         client.expect(200);
     }
 
-    @Test
+    @OverProtocols(http1Client = "streams do not wait for each other")
     void pipelinedUploadsArriveOneByOne() throws Exception {
         start("");
         String body = "a".repeat(3000);
@@ -156,7 +187,7 @@ class ForwardingTest extends GatewayFixture {
         }
     }
 
-    @Test
+    @OverHttp1("it is about HTTP/1.0")
     void http10WorksOnBothSides() throws Exception {
         start("");
         Wire client = client().request("GET /");
@@ -173,7 +204,7 @@ class ForwardingTest extends GatewayFixture {
         assertEquals("ab", client.rest());
     }
 
-    @Test
+    @OverProtocols
     void aTruncatedAnswerNeverLooksComplete() throws Exception {
         start("");
         for (String rest : List.of("Content-Length: 9\n\nab", "Transfer-Encoding: chunked\n\n2\nab\n", "\nab")) {
@@ -187,12 +218,17 @@ class ForwardingTest extends GatewayFixture {
             assertThrows(EOFException.class, () -> client.body(head), rest);
             assertEquals(502, lastLogged().status());
         }
+    }
+
+    @OverProtocols(http1Client = "it is about HTTP/1.0")
+    void aTruncatedAnswerResetsAClientThatKnowsNoChunks() throws Exception {
+        start("");
         Wire old = client().send("GET / HTTP/1.0\nHost: shop.localhost\n\n");
         first.asked().send("HTTP/1.1 200 OK\nTransfer-Encoding: chunked\n\n2\nab\n").close();
         assertThrows(SocketException.class, old::rest);
     }
 
-    @Test
+    @OverProtocols(http1Instance = "these answers have no form as frames")
     void whatIsNoAnswerGives502() throws Exception {
         start("");
         for (String answer : List.of("hello\n", "HTTP/1.1 101 Unasked\n\n", "HTTP/1.1 200 OK\nTransfer-Encoding: gzip\n\n")) {
@@ -202,14 +238,19 @@ class ForwardingTest extends GatewayFixture {
         }
     }
 
-    @Test
+    @OverProtocols
     void eachInstanceGetsTheTargetInTheFormOfItsOwnVersion() throws Exception {
         start("");
         String sent = "/a|b/100%?q={a}|[b]";
         String encoded = "/a%7Cb/100%?q=%7Ba%7D%7C%5Bb%5D";
         assertEquals(encoded, passed(first.ready(), sent).line().split(" ")[1]);
         assertEquals(sent, passed(first.ready(Trait.RAW_TARGET), "/.lazuli/roles/shop/web" + sent).line().split(" ")[1]);
-        client().request("GET /a\u0001").expect(400);
+        Wire malformed = client().request("GET /a\u0001");
+        if (protocols.http1Client()) {
+            malformed.expect(400);
+        } else {
+            assertThrows(EOFException.class, malformed::head, "the stream is reset");
+        }
 
         Wire.Head ofHandler = passed(first.ready(Trait.RAW_TARGET, Trait.HANDLER), sent);
         assertEquals(encoded.replace("100%", "100%25"), ofHandler.line().split(" ")[1]);
@@ -226,7 +267,7 @@ class ForwardingTest extends GatewayFixture {
         return head;
     }
 
-    @Test
+    @OverProtocols
     void aFileThatOneVersionOfASiteLacksIsAskedOfTheOtherOnce() throws Exception {
         start("");
         List<Route> docs = List.of(Route.parse("/docs"));
@@ -243,7 +284,7 @@ class ForwardingTest extends GatewayFixture {
         }
     }
 
-    @Test
+    @OverProtocols(http1Instance = "HTTP/2 has no Keep-Alive header")
     void unusedConnectionsAreDroppedBeforeTheInstanceDoesIt() throws Exception {
         start("");
         Wire client = client().request("GET /");
@@ -258,7 +299,7 @@ class ForwardingTest extends GatewayFixture {
         assertEquals("", instance.rest());
     }
 
-    @Test
+    @OverProtocols
     void aClientThatLeavesFreesItsInstance() throws Exception {
         start("");
         Wire client = client().request("POST /", "Transfer-Encoding: chunked").send("1\na\n");

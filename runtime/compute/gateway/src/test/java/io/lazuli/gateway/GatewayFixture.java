@@ -2,6 +2,7 @@ package io.lazuli.gateway;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.host.HttpProtocol;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.WebInstance;
@@ -37,6 +38,8 @@ abstract class GatewayFixture {
     final ManualClock clock = new ManualClock(1_000_000);
     final AtomicBoolean nodeReady = new AtomicBoolean(true);
     final FakeSandboxes sandboxes = new FakeSandboxes();
+    /** Set by {@link OverProtocols}. */
+    Protocols protocols = Protocols.HTTP1_TO_HTTP1;
     Origin first;
     Origin second;
     Gateway gateway;
@@ -71,11 +74,12 @@ abstract class GatewayFixture {
             List<Trait> has = List.of(traits);
             return new WebInstance(plain.key(), plain.host(), plain.port(), plain.state(), "",
                     has.contains(Trait.NEXT_VERSION) ? 1 : 0, has.contains(Trait.AFFINITY), has.contains(Trait.RAW_TARGET),
-                    has.contains(Trait.HANDLER) || has.contains(Trait.SITE), has.contains(Trait.SITE));
+                    has.contains(Trait.HANDLER) || has.contains(Trait.SITE), has.contains(Trait.SITE))
+                    .withProtocol(plain.protocol(), plain.stopTimeoutMillis());
         }
 
         Wire accept() throws IOException {
-            return closedLater(new Wire(server.accept()));
+            return closedLater(protocols.http1Instance() ? new Wire(server.accept()) : TranslatedWire.ofInstance(server.accept()));
         }
 
         /** A new connection whose first head has been read. */
@@ -149,7 +153,8 @@ abstract class GatewayFixture {
 
     WebInstance instance(int index, int port, InstanceState state) {
         String host = way == null ? LOOPBACK : way.instanceHost();
-        return new WebInstance(new InstanceKey("shop", "web", index), host, port, state, "");
+        return new WebInstance(new InstanceKey("shop", "web", index), host, port, state, "")
+                .withProtocol(protocols.http1Instance() ? HttpProtocol.HTTP1 : HttpProtocol.HTTP2, 0);
     }
 
     void list(WebInstance... instances) {
@@ -161,6 +166,15 @@ abstract class GatewayFixture {
     }
 
     Wire client() throws IOException {
+        return clientOn(way == null || protocols.http1Client() ? connect() : way.connectByAlpn("h2"));
+    }
+
+    Wire clientOn(Socket socket) throws IOException {
+        return closedLater(protocols.http1Client() ? new Wire(socket) : TranslatedWire.ofClient(socket));
+    }
+
+    /** For what also a client of HTTP/2 sends by HTTP/1, such as the request for a WebSocket. */
+    Wire http1Client() throws IOException {
         return closedLater(new Wire(connect()));
     }
 
@@ -171,7 +185,7 @@ abstract class GatewayFixture {
     /** Returns when the event loop has handled what was sent to it before. */
     void settle() throws IOException {
         for (int round = 0; round < 2; round++) {
-            try (Wire probe = get(LOOPBACK, "/.lazuli/gateway")) {
+            try (Wire probe = http1Client().send("GET /.lazuli/gateway HTTP/1.1\nHost: " + LOOPBACK + "\n\n")) {
                 probe.expect(200);
             }
         }

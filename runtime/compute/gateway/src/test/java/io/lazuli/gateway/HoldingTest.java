@@ -69,7 +69,7 @@ class HoldingTest extends GatewayFixture {
         assertTrue(text.contains(cause), text);
     }
 
-    @Test
+    @OverProtocols
     void aRoleThatStopsFirstHasItsRequestsHeldThroughItsGapAndNoLonger() throws Exception {
         start("");
         stoppingFirst("", first.as(InstanceState.STOPPING));
@@ -87,7 +87,7 @@ class HoldingTest extends GatewayFixture {
         assertEquals(List.of(), gateway.loads());
     }
 
-    @Test
+    @OverProtocols
     void requestsWaitForTheNodeOfAVolumeOnlyAfterAnOrderlyStop() throws Exception {
         start("");
         stoppingFirst("", first.as(InstanceState.STOPPING));
@@ -113,7 +113,7 @@ class HoldingTest extends GatewayFixture {
         return client;
     }
 
-    @Test
+    @OverProtocols
     void aRequestIsHeldThroughADrainAFailOverAndASlowStart() throws Exception {
         start("");
         ruled(first.as(InstanceState.STOPPING));
@@ -132,7 +132,7 @@ class HoldingTest extends GatewayFixture {
         assertEquals(0, shop().requests().held());
     }
 
-    @Test
+    @OverProtocols
     void aRequestIsRefusedWhenItsTimeIsOver() throws Exception {
         startAtZero("");
         Wire client = held("/");
@@ -141,7 +141,7 @@ class HoldingTest extends GatewayFixture {
         assertEquals(Map.of(HoldRefusal.TIMEOUT, 1L), shop().refused());
     }
 
-    @Test
+    @OverProtocols
     void oneRoleLeavesRoomForOthersAndAClientThatGivesUpFreesItsPlace() throws Exception {
         startAtZero("hold.max-requests = 4");
         Wire impatient = held("/");
@@ -156,7 +156,7 @@ class HoldingTest extends GatewayFixture {
         assertEquals(Map.of(HoldRefusal.NO_ROOM, 1L), shop().refused());
     }
 
-    @Test
+    @OverProtocols
     void heldBodiesAreLimited() throws Exception {
         startAtZero("hold.memory = 4 KiB");
         Wire client = client().send("POST / HTTP/1.1\nHost: shop.localhost\nContent-Length: 4000\n\n" + "x".repeat(4000));
@@ -165,7 +165,7 @@ class HoldingTest extends GatewayFixture {
         held("/");
     }
 
-    @Test
+    @OverProtocols
     void heldRequestsTakeNoConnectionsFromOtherClients() throws Exception {
         startAtZero("max-connections = 8");
         List<Wire> clients = new ArrayList<>();
@@ -176,16 +176,11 @@ class HoldingTest extends GatewayFixture {
         for (int i = 0; i < clients.size(); i++) {
             first.asked().ok("");
         }
-        int kept = 0;
-        for (Wire client : clients) {
-            Wire.Head head = client.head();
-            assertEquals(200, head.status());
-            kept += head.get("Connection") == null ? 1 : 0;
-        }
+        int kept = countKept(clients);
         assertTrue(kept <= 8, kept + " connections stay open");
     }
 
-    @Test
+    @OverProtocols
     void connectionsThatWereHeldDoNotFillThePortAfterwards() throws Exception {
         startAtZero("max-connections = 8, trusted-proxies = [\"127.0.0.0/8\"]");
         List<Wire> clients = new ArrayList<>();
@@ -196,12 +191,22 @@ class HoldingTest extends GatewayFixture {
         for (int i = 0; i < clients.size(); i++) {
             first.asked().ok("");
         }
-        int kept = 0;
-        for (Wire client : clients) {
-            kept += client.head().get("Connection") == null ? 1 : 0;
-        }
+        int kept = countKept(clients);
         assertTrue(kept <= 6, kept + " connections stay open");
         get("unknown.localhost", "/").expect(404);
+    }
+
+    private int countKept(List<Wire> clients) throws IOException {
+        int kept = 0;
+        for (Wire client : clients) {
+            Wire.Head head = client.head();
+            assertEquals(200, head.status());
+            // An update makes the gateway review its connections, which is when it sends GOAWAY.
+            ruled(first.ready());
+            settle();
+            kept += client.isKeptAfter(head) ? 1 : 0;
+        }
+        return kept;
     }
 
     @Test
@@ -212,7 +217,7 @@ class HoldingTest extends GatewayFixture {
         assertEquals(hold, hold.within(0));
     }
 
-    @Test
+    @OverProtocols
     void withoutAMajorityOnlyAnInstanceThatStartsAlreadyIsWaitedFor() throws Exception {
         startAtZero("");
         Wire early = held("/");
@@ -226,7 +231,7 @@ class HoldingTest extends GatewayFixture {
         late.expect(200);
     }
 
-    @Test
+    @OverProtocols
     void aStopOrACrashEndsTheHold() throws Exception {
         startAtZero("");
         passMillis(10_000);
@@ -239,7 +244,7 @@ class HoldingTest extends GatewayFixture {
         expectRefusal(stopped, "its deployment is stopped");
     }
 
-    @Test
+    @OverProtocols
     void heldRequestsLeaveInBatchesAndOneMoreWithEachAnswer() throws Exception {
         startAtZero("");
         for (int i = 0; i < HeldRequestQueue.BATCH_REQUESTS + 3; i++) {
@@ -258,7 +263,7 @@ class HoldingTest extends GatewayFixture {
         awaitHeld(0);
     }
 
-    @Test
+    @OverProtocols
     void moreRequestsThanMayWaitElsewhereAllReachOneFreshInstance() throws Exception {
         start("event-loops = 2, connect-timeout = 2s", true, Clock.system());
         ruled();
@@ -281,7 +286,7 @@ class HoldingTest extends GatewayFixture {
         }
     }
 
-    @Test
+    @OverProtocols
     void aRequestThatIsOlderThanTheRuleCountsUntilItEndsAndAStagedOneNever() throws Exception {
         start("");
         Wire client = client().request("GET /");
@@ -298,7 +303,7 @@ class HoldingTest extends GatewayFixture {
         assertEquals(0, shop().requests().meanUnderWay());
     }
 
-    @Test
+    @OverProtocols
     void theLastAskerHearsAtOnceOfTheFirstHeldRequest() throws Exception {
         startAtZero("");
         ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString("pekko.actor.provider = local"));

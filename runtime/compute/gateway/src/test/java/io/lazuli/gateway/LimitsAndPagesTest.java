@@ -17,27 +17,32 @@ import org.junit.jupiter.api.Test;
 
 class LimitsAndPagesTest extends GatewayFixture {
 
-    @Test
-    void invalidAndOversizedRequestsAreRefusedAndTheirConnectionEnds() throws Exception {
+    @OverProtocols
+    void invalidAndOversizedRequestsAreRefusedAndTheirConnectionOrStreamEnds() throws Exception {
         start("max-head-size = 1 KiB, max-body-size = 4");
-        assertRefused(400, client().send("nonsense\n\n"));
         assertRefused(400, client().send("GET / HTTP/1.1\n\n"));
         assertRefused(400, client().request("GET /", "Host: second"));
         assertRefused(400, get("a\";for=b", "/"));
-        assertRefused(400, client().request("POST /", "Content-Length: 1", "Transfer-Encoding: chunked"));
-        assertRefused(400, client().request("POST /", "Content-Length: 1", "Content-Length: 2"));
-        assertRefused(400, client().request("POST /", "Transfer-Encoding: chunked, gzip"));
-        assertRefused(400, client().request("POST /", "Transfer-Encoding: chunked").send("xyz\n"));
         assertRefused(413, client().request("POST /", "Content-Length: 5", "Expect: 100-continue"));
         assertRefused(413, client().request("POST /", "Transfer-Encoding: chunked").send("5\n12345\n"));
         assertRefused(414, client().request("GET /" + "a".repeat(1024)));
         assertRefused(431, client().request("GET /", "Cookie: " + "a".repeat(1024)));
         assertRefused(431, client().request("GET /", "a:\n".repeat(RequestDecoder.MAX_HEADERS) + "b:"));
         assertRefused(501, client().request("CONNECT shop.localhost:" + port));
+    }
+
+    @OverHttp1("these are faults of its request line and framing")
+    void malformedRequestsAreRefusedAndTheirConnectionEnds() throws Exception {
+        start("max-head-size = 1 KiB, max-body-size = 4");
+        assertRefused(400, client().send("nonsense\n\n"));
+        assertRefused(400, client().request("POST /", "Content-Length: 1", "Transfer-Encoding: chunked"));
+        assertRefused(400, client().request("POST /", "Content-Length: 1", "Content-Length: 2"));
+        assertRefused(400, client().request("POST /", "Transfer-Encoding: chunked, gzip"));
+        assertRefused(400, client().request("POST /", "Transfer-Encoding: chunked").send("xyz\n"));
         assertRefused(505, client().send("GET / HTTP/2.0\n\n"));
     }
 
-    @Test
+    @OverHttp1("HTTP/2 has no chunks")
     void aChunkLengthBeyond32BitsIsNotTakenForItsLowBits() throws Exception {
         start("max-body-size = 16");
         // 4 GiB + 57 bytes. Read as 57 bytes, this would be a body that is too large, with the answer 413.
@@ -50,11 +55,11 @@ class LimitsAndPagesTest extends GatewayFixture {
         assertEquals("", client.rest());
     }
 
-    @Test
+    @OverProtocols
     void nobodyIsWaitedForWithoutEnd() throws Exception {
         start("");
         Wire unused = client().send("\n");
-        Wire slowHead = client().send("GET / HT");
+        Wire slowHead = http1Client().send("GET / HT");
         Wire slowBody = client().request("POST /", "Content-Length: 2").send("a");
         first.asked().read(1);
         Wire unanswered = client().request("GET /");
@@ -71,7 +76,7 @@ class LimitsAndPagesTest extends GatewayFixture {
         assertEquals("", unused.rest());
     }
 
-    @Test
+    @OverHttp1("the refusal is written before the client has shown its protocol")
     void connectionsAboveTheLimitAreToldSo() throws Exception {
         start("max-connections = 1");
         Wire only = get(LOOPBACK, "/ready");
@@ -81,7 +86,7 @@ class LimitsAndPagesTest extends GatewayFixture {
         get(LOOPBACK, "/ready").expect(200);
     }
 
-    @Test
+    @OverProtocols
     void pagesTellDetailsInDevelopmentOnly() throws Exception {
         for (boolean development : List.of(true, false)) {
             start("", development, clock);
@@ -99,7 +104,7 @@ class LimitsAndPagesTest extends GatewayFixture {
         }
     }
 
-    @Test
+    @OverProtocols
     void theGatewaySpeaksForItsNode() throws Exception {
         start("");
         assertEquals("cloud node-1", get("[::1]:1", "/.lazuli/gateway").expect(200));

@@ -82,7 +82,7 @@ class ListeningTest extends GatewayFixture {
         assertEquals("cloud other", whoAnswers());
     }
 
-    @Test
+    @OverHttp1("HTTP/2 announces the end by GOAWAY")
     void stoppingServesKeptConnectionsOnceMoreAndFinishesRequests() throws Exception {
         start("");
         Wire busy = client().request("POST /");
@@ -105,7 +105,7 @@ class ListeningTest extends GatewayFixture {
         await(stopped);
     }
 
-    @Test
+    @OverProtocols
     void aQuickStopDoesNotWaitForInstances() throws Exception {
         start("");
         list();
@@ -115,7 +115,7 @@ class ListeningTest extends GatewayFixture {
         waiting.expect(503);
     }
 
-    @Test
+    @OverProtocols
     void stoppingDoesNotWaitForEverAndIsFinal() throws Exception {
         start("");
         Wire unused = client();

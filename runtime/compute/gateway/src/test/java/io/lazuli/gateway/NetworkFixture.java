@@ -62,7 +62,8 @@ abstract class NetworkFixture extends GatewayFixture {
 
     static WebInstance at(int number, WebInstance plain, Exposure exposure) {
         return new WebInstance(
-                plain.key(), plain.host(), number, plain.state(), "", 0, false, false, false, false, SignInRule.OFF, exposure);
+                plain.key(), plain.host(), number, plain.state(), "", 0, false, false, false, false, SignInRule.OFF, exposure)
+                .withProtocol(plain.protocol(), plain.stopTimeoutMillis());
     }
 
     void list(Exposure ofRole, WebInstance... instances) {
@@ -86,7 +87,7 @@ abstract class NetworkFixture extends GatewayFixture {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK))) {
             Socket inner = Socket.newSocketStream();
             inner.connect(server.getLocalSocketAddress());
-            Wire wire = closedLater(new Wire(server.accept()));
+            Wire wire = clientOn(server.accept());
             accept.accept(new EpollSocketChannel(inner.intValue()));
             return wire;
         }

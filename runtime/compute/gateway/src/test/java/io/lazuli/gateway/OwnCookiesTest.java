@@ -3,19 +3,19 @@ package io.lazuli.gateway;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import org.junit.jupiter.api.Test;
-
 class OwnCookiesTest extends GatewayFixture {
 
-    @Test
+    @OverProtocols
     void aRoleGetsAllCookiesButThoseOfConsoles() throws Exception {
         start("");
         client().request("GET /", "Cookie: lazuli-console-1=x; a=\"1 2\";b=lazuli-console-; lazuli-console-2=y",
                 "cookie: lazuli-console-3=z", "Cookie: c=3;  d");
-        assertEquals("a=\"1 2\";b=lazuli-console-|c=3;  d", first.accept().head().get("Cookie"));
+        // The fields of an HTTP/2 client are joined.
+        String separator = protocols.http1Client() ? "|" : "; ";
+        assertEquals("a=\"1 2\";b=lazuli-console-" + separator + "c=3;  d", first.accept().head().get("Cookie"));
     }
 
-    @Test
+    @OverProtocols
     void aRoleCannotSetTheCookieOfAConsole() throws Exception {
         start("");
         Wire client = client().request("GET /");
@@ -31,7 +31,7 @@ class OwnCookiesTest extends GatewayFixture {
         assertEquals("a=lazuli-console-|b=2; HttpOnly", client.head().get("Set-Cookie"));
     }
 
-    @Test
+    @OverProtocols
     void aRoleNeitherGetsNorSetsTheCookiesOfTheIssuerAndOfOtherApplications() throws Exception {
         start("");
         Wire client = client().request("GET /", "Cookie: lazuli-auth-session=x; a=1; __Host-lazuli-auth-site.blog.=y");
@@ -48,7 +48,7 @@ class OwnCookiesTest extends GatewayFixture {
         assertEquals("b=2", client.head().get("Set-Cookie"));
     }
 
-    @Test
+    @OverHttp1(OverHttp1.WEBSOCKET)
     void theSameHoldsForTheUpgradeToAWebSocket() throws Exception {
         start("");
         Wire client = client().request("GET /", "Connection: Upgrade", "Upgrade: websocket", "Cookie: lazuli-console-1=x");

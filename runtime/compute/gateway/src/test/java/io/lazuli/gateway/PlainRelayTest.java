@@ -65,7 +65,7 @@ class PlainRelayTest extends PrivatePortTest {
         assertEquals("", stranger.rest());
     }
 
-    @Test
+    @OverProtocols
     void anAnswerThatEndsByAResetDoesNotLookWhole() throws Exception {
         start("", PUBLIC_WEB);
         Wire client = client().request("GET /");

@@ -30,7 +30,7 @@ class PrivateWebTest extends NetworkFixture {
 
     private static final String BY_NAME = "GET /.lazuli/roles/shop/web/ HTTP/1.1\nHost: 127.0.0.1\n";
 
-    @Test
+    @OverProtocols
     void anInstanceWithItsOwnNetworkIsNeverSoughtAtAPortOfTheMachine() throws Exception {
         start("instance-wait = 0", PUBLIC_WEB);
         Wire client = client().request("GET /");
@@ -41,7 +41,7 @@ class PrivateWebTest extends NetworkFixture {
         client.request("GET /").expect(503);
     }
 
-    @Test
+    @OverProtocols
     void strangersNeitherReachNorSeeAPrivateRoleOrOneWithoutHttp() throws Exception {
         start("", PRIVATE_WEB);
         for (Exposure hidden : List.of(PRIVATE_WEB, TCP)) {
@@ -51,12 +51,15 @@ class PrivateWebTest extends NetworkFixture {
             client().send(BY_NAME + "\n").expect(404);
             get(LOOPBACK, "/.lazuli/roles/shop~0/web/").expect(404);
             byUrl("other").expect(404);
-            assertReset(call("other", OptionalInt.empty(), 80));
+            // The reset comes before any byte, so it could also meet the preface of HTTP/2.
+            if (protocols.http1Client()) {
+                assertReset(call("other", OptionalInt.empty(), 80));
+            }
         }
         byUrl(TEAM).expect(404);
     }
 
-    @Test
+    @OverProtocols
     void itsProjectReachesAPrivateRoleAndIsNoTrustedProxy() throws Exception {
         start("trusted-proxies = [\"0.0.0.0/0\"]", PRIVATE_WEB);
         Wire byUrl = byUrl(TEAM);
@@ -68,22 +71,22 @@ class PrivateWebTest extends NetworkFixture {
         assertEquals("240.176.64.7", second.accept().head().get("X-Forwarded-For"));
     }
 
-    @Test
+    @OverProtocols
     void aMarkedConnectionAtTheOrdinaryPortIsNoTrustedProxy() throws Exception {
         start("trusted-proxies = [\"0.0.0.0/0\"]", PUBLIC_WEB);
-        closedLater(new Wire(new Socket(LOOPBACK, port, SandboxClients.sourceOf(3), 0)))
+        clientOn(new Socket(LOOPBACK, port, SandboxClients.sourceOf(3), 0))
                 .request("GET /", "X-Forwarded-For: 10.0.0.1");
         assertEquals("240.176.64.3", first.accept().head().get("X-Forwarded-For"));
     }
 
-    @Test
+    @OverProtocols
     void anInstanceGetsNoRequestThatItsOwnVersionForbids() throws Exception {
         start("instance-wait = 0", PUBLIC_WEB);
         list(PUBLIC_WEB, ready(first, PRIVATE_WEB), ready(second, TCP));
         client().request("GET /").expect(503);
     }
 
-    @Test
+    @OverProtocols
     void clientNetworksJudgeTheAddressThatTrustedProxiesHaveSeen() throws Exception {
         start("trusted-proxies = [\"127.0.0.1\"]",
                 new Exposure(TEAM, true, new NetworkOptions(Map.of(), List.of(), false, List.of("10.0.0.0/8"))));
@@ -105,7 +108,7 @@ class PrivateWebTest extends NetworkFixture {
         }
     }
 
-    @Test
+    @OverProtocols
     void underTheSharedPathARoleGetsOnlyItsOwnCookies() throws Exception {
         start("", PUBLIC_WEB);
         Wire browser = client().send(BY_NAME + "Cookie: id=foreign; id~shop=own; id~my-shop=other\n\n");
@@ -115,7 +118,7 @@ class PrivateWebTest extends NetworkFixture {
         assertEquals("id~shop=new; Path=/", browser.head().get("Set-Cookie"));
     }
 
-    @Test
+    @OverProtocols
     void aPrivateNameTakesTokensButNoBrowsers() throws Exception {
         start("", PRIVATE_WEB);
         FakeIdentities identities = new FakeIdentities();
@@ -129,7 +132,7 @@ class PrivateWebTest extends NetworkFixture {
         assertEquals("alice", first.accept().head().get(SignInFixture.NAME));
     }
 
-    @Test
+    @OverProtocols
     void theShortcutTakesCommandsForPrivateEntitiesOnlyFromTheirProject() throws Exception {
         start("", PRIVATE_WEB);
         WebRoleInfo entities = new WebRoleInfo("shop", "web", List.of(), "", false, List.of(), true, List.of("Add"));

@@ -16,10 +16,9 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A gateway that requires TLS, with a relay before its instances. */
 @Tag(Area.TLS)
@@ -30,21 +29,23 @@ class RequiredTlsTest extends GatewayFixture {
         secure(directory, TlsMode.REQUIRED);
     }
 
-    @Test
+    @OverProtocols
     void theInstanceLearnsOfHttpsAndPipelinedRequestsArrive() throws Exception {
         start("");
         Wire client = client().send("GET /1 HTTP/1.1\nHost: shop.localhost\nX-Forwarded-Proto: http\n\n"
-                + "GET /2 HTTP/1.1\nHost: shop.localhost\n\n");
+                + (protocols.http1Client() ? "GET /2 HTTP/1.1\nHost: shop.localhost\n\n" : ""));
         Wire instance = first.accept();
         Wire.Head head = instance.head();
         assertEquals(List.of("https", "443", "for=127.0.0.1;host=\"shop.localhost\";proto=https"),
                 List.of(head.get("X-Forwarded-Proto"), head.get("X-Forwarded-Port"), head.get("Forwarded")));
         instance.ok("1");
         assertEquals("1", client.expect(200));
-        assertEquals("GET /2 HTTP/1.1", instance.head().line());
+        if (protocols.http1Client()) {
+            assertEquals("GET /2 HTTP/1.1", instance.head().line());
+        }
     }
 
-    @Test
+    @OverProtocols
     void plainRequestsAreRedirectedButProbesAndChallengesAreAnswered() throws Exception {
         start("");
         assertEquals("https://shop.localhost:8443/a%20b?c=d",
@@ -60,18 +61,20 @@ class RequiredTlsTest extends GatewayFixture {
         assertEquals(token + ".thumbprint", plain("GET /.well-known/acme-challenge/" + token, "shop.localhost").expect(200));
     }
 
-    @Test
+    @OverProtocols
     void onlyATrustedProxyCanSayThatARequestHasComeByHttps() throws Exception {
         start("trusted-proxies = [127.0.0.2]");
         String request = "GET / HTTP/1.1\nHost: shop.localhost\nX-Forwarded-Proto: https\n\n";
-        assertEquals(308, closedLater(new Wire(new Socket(LOOPBACK, port))).send(request).head().status());
-        closedLater(new Wire(new Socket(LOOPBACK, port, InetAddress.getByName("127.0.0.2"), 0))).send(request);
+        assertEquals(308, clientOn(new Socket(LOOPBACK, port)).send(request).head().status());
+        clientOn(new Socket(LOOPBACK, port, InetAddress.getByName("127.0.0.2"), 0)).send(request);
         assertEquals("https", first.accept().head().get("X-Forwarded-Proto"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"close", "reset", "relay"})
-    void anAnswerThatEndsWithItsConnectionIsWholeOnlyAfterARegularEnd(String end) throws Exception {
+    @CsvSource({"close, HTTP1_TO_HTTP1", "reset, HTTP1_TO_HTTP1", "relay, HTTP1_TO_HTTP1",
+        "close, HTTP2_TO_HTTP1", "reset, HTTP2_TO_HTTP1", "relay, HTTP2_TO_HTTP1"})
+    void anAnswerThatEndsWithItsConnectionIsWholeOnlyAfterARegularEnd(String end, Protocols pair) throws Exception {
+        protocols = pair;
         start("");
         Wire client = client().request("GET /");
         Wire instance = first.asked().send("HTTP/1.1 200 OK\n\npart");
@@ -90,6 +93,6 @@ class RequiredTlsTest extends GatewayFixture {
     }
 
     private Wire plain(String methodAndPath, String host) throws IOException {
-        return closedLater(new Wire(new Socket(LOOPBACK, port))).send(methodAndPath + " HTTP/1.1\nHost: " + host + "\n\n");
+        return clientOn(new Socket(LOOPBACK, port)).send(methodAndPath + " HTTP/1.1\nHost: " + host + "\n\n");
     }
 }

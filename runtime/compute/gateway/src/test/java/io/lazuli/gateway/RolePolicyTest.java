@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 
 class RolePolicyTest extends SignInFixture {
 
@@ -37,7 +36,7 @@ class RolePolicyTest extends SignInFixture {
         return client().send("GET " + BY_PATH + " HTTP/1.1\nHost: 127.0.0.1\nX-Forwarded-For: " + address + "\n\n");
     }
 
-    @Test
+    @OverProtocols
     void eachAddressHasItsOwnRateAcrossUpdates() throws Exception {
         start(BEHIND_PROXY);
         RequestLimits limits = new RequestLimits(0, 0, 0, 6, 60_000, 2);
@@ -54,7 +53,7 @@ class RolePolicyTest extends SignInFixture {
         answer(429, "GET /", "X-Forwarded-For: 2001:db8::1");
     }
 
-    @Test
+    @OverProtocols
     void aClaimedAddressGivesNoNewRateAndRolesHaveNone() throws Exception {
         start("");
         limit(new RequestLimits(0, 0, 0, 1, 60_000, 1));
@@ -63,7 +62,7 @@ class RolePolicyTest extends SignInFixture {
         served(get(LOOPBACK, BY_PATH));
     }
 
-    @Test
+    @OverProtocols
     void aRoleLowersTheBodyLimitButCannotRaiseIt() throws Exception {
         start("max-body-size = 100");
         limit(new RequestLimits(0, 0, 4, 0, 0, 0));
@@ -73,7 +72,7 @@ class RolePolicyTest extends SignInFixture {
         assertTrue(client().request("POST /", "Content-Length: 101").expect(413).contains("at most 100 bytes"));
     }
 
-    @Test
+    @OverProtocols
     void aRoleRaisesItsTimeoutUpToTheMaximum() throws Exception {
         start("max-silence-timeout = 5m");
         limit(new RequestLimits(3_600_000, 0, 0, 0, 0, 0));
@@ -87,7 +86,7 @@ class RolePolicyTest extends SignInFixture {
         client.expect(504);
     }
 
-    @Test
+    @OverProtocols
     void otherHostsRedirectToTheCanonicalOne() throws Exception {
         start(BEHIND_PROXY);
         List<Route> routes = Stream.of("example.org", "www.example.org").map(Route::parse).toList();
@@ -108,7 +107,7 @@ class RolePolicyTest extends SignInFixture {
         served(byPathFrom("192.0.2.1"));
     }
 
-    @Test
+    @OverProtocols
     void headersReplaceThoseOfTheRoleButMakeNoPageOrPrivateAnswerPublic() throws Exception {
         start(STAFF);
         Map<String, String> headers = Map.of(HSTS, "max-age=1", "server", "", "Cache-Control", "public, max-age=9");
@@ -124,7 +123,7 @@ class RolePolicyTest extends SignInFixture {
         assertEquals("no-store", refused.get("Cache-Control"));
     }
 
-    @Test
+    @OverProtocols
     void maintenanceSparesChallengesAndCallsBetweenRoles() throws Exception {
         start(BEHIND_PROXY);
         serve(CLOSED);
@@ -137,7 +136,7 @@ class RolePolicyTest extends SignInFixture {
         served(byPathFrom("192.0.2.1"));
     }
 
-    @Test
+    @OverProtocols
     void maintenanceEndsStreamsAndWaitsButLetsAnswersFinish() throws Exception {
         start("");
         Wire events = client().request("GET /events");

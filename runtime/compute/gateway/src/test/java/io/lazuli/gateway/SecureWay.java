@@ -1,6 +1,7 @@
 package io.lazuli.gateway;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /** Makes a gateway serve its clients by TLS, and reach its instances through the relay of another node. */
@@ -71,9 +73,18 @@ final class SecureWay {
         return connect(fixture.port);
     }
 
-    SSLSocket connect(int port) throws IOException {
+    Socket connectByAlpn(String protocol) throws IOException {
+        SSLSocket socket = connect(fixture.port, protocol, "http/1.1");
+        assertEquals(protocol, socket.getApplicationProtocol());
+        return socket;
+    }
+
+    SSLSocket connect(int port, String... protocols) throws IOException {
         SSLSocket socket = (SSLSocket) KeyStores.context(Optional.empty(), KeyStores.trusting(ca.authorities()))
                 .getSocketFactory().createSocket(LOOPBACK, port);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setApplicationProtocols(protocols);
+        socket.setSSLParameters(parameters);
         socket.startHandshake();
         return socket;
     }

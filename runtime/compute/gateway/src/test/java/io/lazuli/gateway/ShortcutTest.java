@@ -16,7 +16,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 
 /** The shortcut of this test takes the command {@code good}, and leaves all others to the instance. */
 class ShortcutTest extends GatewayFixture {
@@ -40,7 +39,7 @@ class ShortcutTest extends GatewayFixture {
         });
     }
 
-    @Test
+    @OverProtocols
     void aCommandThatComesInPiecesIsAnsweredAndLoggedAsIfAnInstanceHadIt() throws Exception {
         Wire client = post("go");
         settle();
@@ -59,7 +58,7 @@ class ShortcutTest extends GatewayFixture {
         assertNull(client.head().get("Content-Length"));
     }
 
-    @Test
+    @OverProtocols
     void whatTheShortcutLeavesReachesAnInstanceWhole() throws IOException {
         Wire client = post("odd!");
         Wire instance = first.asked();
@@ -68,7 +67,7 @@ class ShortcutTest extends GatewayFixture {
         assertEquals("refused", client.expect(200));
     }
 
-    @Test
+    @OverProtocols
     void aRoleWithoutInstancesRefusesCommandsAsAnyRequest() throws IOException {
         gateway.update(List.of(ENTITIES), List.of());
         passMillis(60_000);
@@ -76,7 +75,7 @@ class ShortcutTest extends GatewayFixture {
         assertTrue(taken.isEmpty());
     }
 
-    @Test
+    @OverProtocols
     void aClientThatStopsSendingAndAnEntityThatIsSilentTimeOut() throws Exception {
         Wire slow = post("go");
         Wire waiting = post("good");

@@ -33,7 +33,8 @@ abstract class SignInFixture extends GatewayFixture {
 
     static WebInstance with(WebInstance plain, SignInRule rule) {
         return new WebInstance(plain.key(), plain.host(), plain.port(), plain.state(), "", plain.roleGeneration(),
-                plain.cookieAffinity(), plain.rawTarget(), plain.handler(), plain.site(), rule);
+                plain.cookieAffinity(), plain.rawTarget(), plain.handler(), plain.site(), rule)
+                .withProtocol(plain.protocol(), plain.stopTimeoutMillis());
     }
 
     static String cookie(String name) {
@@ -58,7 +59,8 @@ abstract class SignInFixture extends GatewayFixture {
     }
 
     Wire.Head answer(int status, String methodAndPath, String... headers) throws IOException {
-        Wire.Head head = client().request(methodAndPath, headers).head();
+        Wire client = List.of(headers).contains("Upgrade: websocket") ? http1Client() : client();
+        Wire.Head head = client.request(methodAndPath, headers).head();
         assertEquals(status, head.status(), methodAndPath);
         return head;
     }

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 
 /** Who passes, and what the application learns. */
 class SignInTest extends SignInFixture {
@@ -27,7 +26,7 @@ class SignInTest extends SignInFixture {
         "X-Lazuli-Assertion: forged", "x-ms-client-request-id: kept",
     };
 
-    @Test
+    @OverProtocols
     void theApplicationLearnsWhoIsSignedInAndNeverSeesTheCookie() throws Exception {
         start(STAFF);
         identities.directory.put("zoe", new Principal(Principal.Kind.USER, "7", "zoë\r\n%", "Zoë \"Z\"", "z@example.test",
@@ -43,7 +42,7 @@ class SignInTest extends SignInFixture {
                 claims(got));
     }
 
-    @Test
+    @OverProtocols
     void theMarkOfAnAddressGoesWithIt() throws Exception {
         start(STAFF);
         identities.directory.put("eve", new Principal(Principal.Kind.USER, "8", "corp:eve", "", "bob@example.test",
@@ -51,7 +50,7 @@ class SignInTest extends SignInFixture {
         assertTrue(claims(passes("GET /", cookie("eve"))).contains("{\"typ\":\"email_verified\",\"val\":\"false\"}"));
     }
 
-    @Test
+    @OverProtocols
     void theGatewayAnswersThePreflightsOfNamedOriginsAndLetsThoseReadAnswers() throws Exception {
         String app = "https://app.example.org";
         String allowed = "Access-Control-Allow-Origin";
@@ -76,7 +75,7 @@ class SignInTest extends SignInFixture {
         return new String(Base64.getDecoder().decode(got.get("X-MS-CLIENT-PRINCIPAL")), StandardCharsets.UTF_8);
     }
 
-    @Test
+    @OverProtocols
     void tooManyGroupsForAHeaderAreOnlyAtAuthMe() throws Exception {
         start(new SignInRule(SignInRule.Mode.REQUIRED, List.of("group-199"), List.of(), 0));
         identities.directory.put("many",
@@ -85,7 +84,7 @@ class SignInTest extends SignInFixture {
         assertTrue(client().request("GET /.auth/me", cookie("many")).expect(200).contains("group-199"));
     }
 
-    @Test
+    @OverProtocols
     void browsersAreRedirectedAndOthersGet401() throws Exception {
         start(STAFF);
         answer(302, "GET /", PAGE);
@@ -98,7 +97,7 @@ class SignInTest extends SignInFixture {
         assertEquals("alice", passes("GET /", bearer("alice")).get(NAME));
     }
 
-    @Test
+    @OverProtocols
     void tokensAndCookiesCountForOneDeploymentOnly() throws Exception {
         start(STAFF);
         answer(401, "GET /", "Authorization: Bearer alice@api://blog");
@@ -107,7 +106,7 @@ class SignInTest extends SignInFixture {
         assertTrue(client().request("GET /", bearer("alice")).expect(401).contains("older than this deployment"));
     }
 
-    @Test
+    @OverProtocols
     void withoutGroupsOnlyLocalUsersClientsAndTheDeploymentItselfPass() throws Exception {
         start(new SignInRule(SignInRule.Mode.REQUIRED, List.of(), List.of(), 0));
         List.of(principal(Principal.Kind.CLIENT, "ci", "local"), principal(Principal.Kind.DEPLOYMENT, "shop", "local"),
@@ -121,7 +120,7 @@ class SignInTest extends SignInFixture {
         answer(403, "GET /", bearer("corp:1"));
     }
 
-    @Test
+    @OverProtocols
     void aRefusedPersonCanSignInAsSomebodyElseAndPassesAsSoonAsTheGroupIsGiven() throws Exception {
         start(STAFF);
         identities.directory.put("odd", user("<b>"));
@@ -134,7 +133,7 @@ class SignInTest extends SignInFixture {
         assertEquals("bob", passes("GET /", cookie("bob")).get(NAME));
     }
 
-    @Test
+    @OverProtocols
     void withOptionalSignInWhoeverDoesNotPassIsAnonymous() throws Exception {
         start(OPTIONAL);
         assertNull(passes("GET /", PAGE).get(NAME));
@@ -145,7 +144,7 @@ class SignInTest extends SignInFixture {
         assertEquals(List.of("alice", "Bearer own"), List.of(both.get(NAME), both.get("Authorization")));
     }
 
-    @Test
+    @OverProtocols
     void noClientSetsTheHeadersForAnyRoleNotEvenATrustedProxy() throws Exception {
         start("trusted-proxies = [\"127.0.0.1\"]");
         for (SignInRule rule : List.of(SignInRule.OFF, OPTIONAL, STAFF)) {
@@ -160,7 +159,7 @@ class SignInTest extends SignInFixture {
         assertEquals("0\r\n\r\n", instance.read(5));
     }
 
-    @Test
+    @OverProtocols
     void anExemptPathLeadsNowhereElse() throws Exception {
         start(STAFF);
         assertFalse(passes("GET /public/a%20b.css?next=../x", "X-Original-URL: /admin", "x_original.url: /admin",
@@ -170,7 +169,7 @@ class SignInTest extends SignInFixture {
         }
     }
 
-    @Test
+    @OverProtocols
     void aPageOfAnotherApplicationCannotActWithTheCookie() throws Exception {
         start(STAFF);
         answer(403, "POST /", cookie("alice"), "Sec-Fetch-Site: same-site", "Origin: " + ORIGIN);
@@ -183,7 +182,7 @@ class SignInTest extends SignInFixture {
         passes("POST /", bearer("alice"), "Sec-Fetch-Site: cross-site");
     }
 
-    @Test
+    @OverProtocols
     void sharedCachesKeepNoAnswerToAPersonWhoIsSignedIn() throws Exception {
         start(STAFF);
         Wire client = client().request("GET /", cookie("alice"));
@@ -199,7 +198,7 @@ class SignInTest extends SignInFixture {
         assertEquals("public", client.head().get("Cache-Control"));
     }
 
-    @Test
+    @OverProtocols
     void aNodeThatCannotTellLetsNobodyPass() throws Exception {
         start("");
         gateway.update(List.of(SHOP.withSignIn(OPTIONAL)), List.of(first.ready()));

@@ -16,14 +16,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Test;
 
 /** The rule holds on every way to a role, and for as long as a request lasts. */
 class SignInWaysTest extends SignInFixture {
 
     private static final String BY_NAME = "/.lazuli/roles/shop/web/x";
 
-    @Test
+    @OverProtocols
     void byNameOnlyATokenOrTheRoleSecretCounts() throws Exception {
         start(STAFF);
         get(LOOPBACK, BY_NAME).expect(401);
@@ -36,7 +35,7 @@ class SignInWaysTest extends SignInFixture {
         served(get(LOOPBACK, "/.lazuli/roles/shop/web/public"));
     }
 
-    @Test
+    @OverProtocols
     void theRoleSecretPassesAndAppearsNowhere() throws Exception {
         start(STAFF);
         for (String mark : List.of("@", "%40")) {
@@ -51,7 +50,7 @@ class SignInWaysTest extends SignInFixture {
         served(get(LOOPBACK, "/.lazuli/roles/shop@" + ROLE_SECRET + "/web"));
     }
 
-    @Test
+    @OverProtocols
     void aStagedVersionHasItsRuleUnderBothItsNames() throws Exception {
         start(STAFF);
         WebRoleInfo live = new WebRoleInfo("shop", "web", List.of(), "", false, List.of(0L));
@@ -63,7 +62,7 @@ class SignInWaysTest extends SignInFixture {
         passes("GET /");
     }
 
-    @Test
+    @OverProtocols
     void theRuleOfAnInstanceHoldsUntilThatHasGone() throws Exception {
         start(STAFF);
         list(first.ready(), with(second.ready(), STAFF));
@@ -72,7 +71,7 @@ class SignInWaysTest extends SignInFixture {
         passes("GET /");
     }
 
-    @Test
+    @OverProtocols
     void aRepeatedRequestMustPassTheRuleOfItsNextInstance() throws Exception {
         start(SignInRule.OFF);
         Wire stranger = client().request("GET /");
@@ -91,7 +90,7 @@ class SignInWaysTest extends SignInFixture {
         assertEquals("done", alice.expect(200));
     }
 
-    @Test
+    @OverProtocols
     void aRuleThatComesWithTheFirstInstanceHoldsForHeldRequests() throws Exception {
         start(SignInRule.OFF);
         List<WebRoleInfo> sleeping = List.of(SHOP.withOnDemand(true));
@@ -104,7 +103,7 @@ class SignInWaysTest extends SignInFixture {
         assertEquals("alice", served(alice).get(NAME));
     }
 
-    @Test
+    @OverProtocols
     void aStrangerNeitherWakesARoleAtZeroNorTakesItsRoom() throws Exception {
         start(STAFF);
         List<WebRoleInfo> sleeping = List.of(SHOP.withOnDemand(true).withSignIn(STAFF));
@@ -126,7 +125,7 @@ class SignInWaysTest extends SignInFixture {
         assertEquals("alice", served(alice).get(NAME));
     }
 
-    @Test
+    @OverProtocols
     void theShortcutToEntitiesIsBehindTheRule() throws Exception {
         start(STAFF);
         WebRoleInfo entities = new WebRoleInfo("shop", "web", List.of(), "", false, List.of(), true, List.of("Add"));
@@ -148,7 +147,7 @@ class SignInWaysTest extends SignInFixture {
         assertEquals("fine", inPieces.send("ne").expect(200));
     }
 
-    @Test
+    @OverProtocols
     void aStrangerIsNotAskedForTheBody() throws Exception {
         start(STAFF);
         answer(401, "PUT /", "Content-Length: 2", "Expect: 100-continue");
@@ -159,7 +158,7 @@ class SignInWaysTest extends SignInFixture {
         assertEquals("hi", instance.read(2));
     }
 
-    @Test
+    @OverProtocols
     void eachRequestOfAConnectionIsCheckedByItselfAlsoIfTheCheckTakesTime() throws Exception {
         start(STAFF);
         identities.store = new CompletableFuture<>();
@@ -167,22 +166,24 @@ class SignInWaysTest extends SignInFixture {
         settle();
         client.send("ho").request("GET /").request("GET /public");
         settle();
+        // A stream does not wait for those before it, so the third has its own connection to the instance.
+        Optional<Wire> overtaking = protocols.http1Client() ? Optional.empty() : Optional.of(first.accept());
         identities.store.complete(null);
         Wire instance = first.asked();
         assertEquals("hiho", instance.read(4));
         instance.ok("");
         client.expect(200);
         client.expect(401);
-        Wire.Head third = instance.head();
+        Wire.Head third = overtaking.orElse(instance).head();
         assertEquals("GET /public HTTP/1.1", third.line());
         assertNull(third.get(NAME));
     }
 
-    @Test
+    @OverProtocols
     void whatLastsEndsWhenItsPersonIsOut() throws Exception {
         start(STAFF);
         identities.directory.put("bob", user("bob", "staff"));
-        Wire socket = client().request("GET /", cookie("alice"), "Connection: Upgrade", "Upgrade: websocket");
+        Wire socket = http1Client().request("GET /", cookie("alice"), "Connection: Upgrade", "Upgrade: websocket");
         Wire tunnel = first.asked().send("HTTP/1.1 101 Switching\nConnection: Upgrade\nUpgrade: websocket\n\n");
         socket.expect(101);
         Wire events = opened("Content-Type: text/event-stream\nTransfer-Encoding: chunked", bearer("bob"));
@@ -204,7 +205,7 @@ class SignInWaysTest extends SignInFixture {
         assertEquals("", tunnel.rest());
     }
 
-    @Test
+    @OverProtocols
     void aStreamEndsWhenItsRoleGetsARule() throws Exception {
         start(SignInRule.OFF);
         Wire events = opened("Content-Type: text/event-stream\nTransfer-Encoding: chunked", PAGE);

@@ -12,7 +12,6 @@ import io.lazuli.host.WebRoleInfo;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 
 class StagedShareTest extends SignInFixture {
 
@@ -37,7 +36,7 @@ class StagedShareTest extends SignInFixture {
         return client.head();
     }
 
-    @Test
+    @OverProtocols
     void aBrowserStaysOnItsSideAndOnlyLiveAnswersAreShared() throws Exception {
         start("");
         share(LIVE, 100, second.ready(Trait.NEXT_VERSION));
@@ -52,7 +51,7 @@ class StagedShareTest extends SignInFixture {
         assertFalse(ask(first).headers().containsKey("Set-Cookie"));
     }
 
-    @Test
+    @OverProtocols
     void allGoesToTheLiveVersionWithoutAStagedInstanceThatServes() throws Exception {
         start("");
         share(LIVE, 100, staged(second.ready().port(), InstanceState.STARTING));
@@ -63,7 +62,7 @@ class StagedShareTest extends SignInFixture {
         ask(first);
     }
 
-    @Test
+    @OverProtocols
     void theLiveSignInAndLimitsHoldOnBothSides() throws Exception {
         start(STAFF);
         GatewayPolicy limited = new GatewayPolicy(false, "", Map.of(), new RequestLimits(0, 0, 4, 5, 60_000, 5), "", "");

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Test;
 
 class StreamingTest extends GatewayFixture {
 
@@ -19,7 +18,7 @@ class StreamingTest extends GatewayFixture {
 
     private final AtomicLong sentBytes = new AtomicLong();
 
-    @Test
+    @OverProtocols
     void bodiesStreamBothWaysAtOnce() throws Exception {
         start("");
         Wire client = client().request("POST /", "Transfer-Encoding: chunked");
@@ -33,10 +32,11 @@ class StreamingTest extends GatewayFixture {
         client.send("0\n\n");
         assertEquals("", instance.chunk());
         instance.send("0\nChecksum: 7\n\n");
-        assertEquals("0\r\nChecksum: 7\r\n\r\n", client.rest());
+        String trailer = protocols == Protocols.HTTP1_TO_HTTP1 ? "Checksum" : "checksum";
+        assertEquals("0\r\n" + trailer + ": 7\r\n\r\n", client.rest());
     }
 
-    @Test
+    @OverHttp1(OverHttp1.WEBSOCKET)
     void aWebSocketCarriesBytesUntilTheGraceOfItsInstanceEnds() throws Exception {
         start("");
         Wire client = client().request("GET /", "Connection: keep-alive, Upgrade", "Upgrade: WebSocket").send("early");
@@ -59,7 +59,7 @@ class StreamingTest extends GatewayFixture {
         assertEquals(101, lastLogged().status());
     }
 
-    @Test
+    @OverHttp1(OverHttp1.WEBSOCKET)
     void eitherSideEndsAWebSocketWithItsLastBytesDelivered() throws Exception {
         start("");
         for (boolean clientEnds : List.of(true, false)) {
@@ -71,7 +71,7 @@ class StreamingTest extends GatewayFixture {
         }
     }
 
-    @Test
+    @OverHttp1(OverHttp1.WEBSOCKET)
     void aRefusedUpgradeIsAnOrdinaryAnswer() throws Exception {
         start("");
         Wire client = client().request("GET /", "Connection: Upgrade", "Upgrade: websocket");
@@ -80,7 +80,7 @@ class StreamingTest extends GatewayFixture {
         client.send("GET / HTTP/1.1\nHost: nobody\n\n").expect(404);
     }
 
-    @Test
+    @OverProtocols
     void anEventStreamEndsRegularlyOnAWithdrawnInstance() throws Exception {
         start("");
         Wire client = client().request("GET /");
@@ -94,7 +94,7 @@ class StreamingTest extends GatewayFixture {
         await(gateway.idle(first.ready()));
     }
 
-    @Test
+    @OverProtocols
     void eventsThatAnswerAPostAreFinishedByAStoppingInstance() throws Exception {
         start("");
         Wire client = client().request("POST /");
@@ -108,7 +108,7 @@ class StreamingTest extends GatewayFixture {
         assertEquals("data: end", client.body(head));
     }
 
-    @Test
+    @OverProtocols
     void aSlowReceiverHoldsTheSenderBackInBothDirections() throws Exception {
         start("");
         Wire client = client().request("PUT /", "Content-Length: " + LARGE_BYTES);
@@ -120,14 +120,14 @@ class StreamingTest extends GatewayFixture {
         assertEquals(200, lastLogged().status());
     }
 
-    @Test
+    @OverProtocols
     void aClientThatDoesNotReadIsClosedWhenMemoryIsShort() throws Exception {
         start("buffer-memory = 1 KiB");
         client().request("GET /");
         assertFalse(await(flood(first.asked().send("HTTP/1.1 200 OK\n\n"))));
     }
 
-    @Test
+    @OverProtocols
     void anAnswerDuringTheUploadReachesAClientThatSendsAllFirst() throws Exception {
         start("");
         Wire client = client().request("POST /", "Content-Length: " + LARGE_BYTES);
@@ -163,6 +163,6 @@ class StreamingTest extends GatewayFixture {
             } catch (IOException closed) {
                 return false;
             }
-        }, Thread::startVirtualThread);
+        }, task -> Thread.ofPlatform().daemon().start(task));
     }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One end of a connection, on which a test plays a client or an instance byte by byte. */
-final class Wire implements AutoCloseable {
+class Wire implements AutoCloseable {
 
     static final int PATIENCE_MILLIS = 60_000;
 
@@ -38,6 +38,10 @@ final class Wire implements AutoCloseable {
         socket.setSoTimeout(PATIENCE_MILLIS);
         socket.setTcpNoDelay(true);
         in = new BufferedInputStream(socket.getInputStream());
+    }
+
+    InputStream input() {
+        return in;
     }
 
     /** Each line feed is sent as CRLF. */
@@ -94,7 +98,7 @@ final class Wire implements AutoCloseable {
     }
 
     String read(int bytes) throws IOException {
-        byte[] read = in.readNBytes(bytes);
+        byte[] read = input().readNBytes(bytes);
         if (read.length < bytes) {
             throw new EOFException();
         }
@@ -102,16 +106,20 @@ final class Wire implements AutoCloseable {
     }
 
     void skip(long bytes) throws IOException {
-        in.skipNBytes(bytes);
+        input().skipNBytes(bytes);
     }
 
     /** Until the other side closes. */
     String rest() throws IOException {
-        return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+        return new String(input().readAllBytes(), StandardCharsets.ISO_8859_1);
+    }
+
+    boolean isKeptAfter(Head answer) {
+        return answer.get("Connection") == null;
     }
 
     boolean hasInput() throws IOException {
-        return in.available() > 0;
+        return input().available() > 0;
     }
 
     private String line() throws IOException {
@@ -128,7 +136,7 @@ final class Wire implements AutoCloseable {
 
     void reset() throws IOException {
         socket.setSoLinger(true, 0);
-        close();
+        socket.close();
     }
 
     @Override
