@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.host.InstanceState;
 import java.io.IOException;
 
+@AlsoHttp2Instances
 class AffinityTest extends GatewayFixture {
 
     private static final String CLOSING = "HTTP/1.1 204 OK\nConnection: close\n\n";

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Requests with {@code Expect: 100-continue}. */
+@AlsoHttp2Instances
 class ContinueTest extends GatewayFixture {
 
     private static final String CONTINUE = "HTTP/1.1 100 Continue\n\n";
@@ -73,7 +74,7 @@ class ContinueTest extends GatewayFixture {
         assertEquals("hi", client.read(2));
     }
 
-    @OverProtocols
+    @OverProtocols(http1Instance = "an ignored body ends with its stream")
     void aBodyThatWasNotAskedForPassesAtOnceAndSpoilsTheConnection() throws Exception {
         start("");
         Wire client = expecting("POST");
@@ -115,7 +116,7 @@ class ContinueTest extends GatewayFixture {
         client.expect(401);
     }
 
-    @OverProtocols
+    @OverProtocols(http1Instance = "handlers run on the JDK's server")
     void aHandlerIsNotAskedButHasAMomentToRefuse() throws Exception {
         start("");
         list(second.ready(Trait.HANDLER));

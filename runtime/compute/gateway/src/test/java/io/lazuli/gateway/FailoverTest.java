@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
+@AlsoHttp2Instances
 class FailoverTest extends GatewayFixture {
 
     @OverProtocols

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+@AlsoHttp2Instances
 class ForwardingTest extends GatewayFixture {
 
     @OverProtocols

@@ -203,7 +203,6 @@ class HoldingTest extends GatewayFixture {
             assertEquals(200, head.status());
             // An update makes the gateway review its connections, which is when it sends GOAWAY.
             ruled(first.ready());
-            settle();
             kept += client.isKeptAfter(head) ? 1 : 0;
         }
         return kept;

@@ -3,6 +3,7 @@ package io.lazuli.gateway;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+@AlsoHttp2Instances
 class OwnCookiesTest extends GatewayFixture {
 
     @OverProtocols

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /** Who passes, and what the application learns. */
+@AlsoHttp2Instances
 class SignInTest extends SignInFixture {
 
     private static final String[] FORGED = {

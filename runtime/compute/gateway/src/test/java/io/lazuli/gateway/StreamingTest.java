@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
+@AlsoHttp2Instances
 class StreamingTest extends GatewayFixture {
 
     private static final int BLOCK_BYTES = 1 << 20;

@@ -108,6 +108,8 @@ public final class Http2Translator {
     }
 
     public synchronized boolean takesStreams() {
+        // The first PING may overtake a task that the event loop has been given.
+        catchUp();
         catchUp();
         return !goingAway && !ended;
     }
