@@ -61,6 +61,8 @@ class GatewayKeysTest {
         awaitAnswer("node-1", "shop", " 503 ", HSTS, "We are closed");
         cloud.addNode("lazuli.node.roles = [edge]");
         awaitAnswer("node-2", "shop", " 503 ", "We are closed");
+        run("maintenance shop on");
+        awaitAnswer("node-2", "shop", " 503 ", "Back soon");
     }
 
     private void changeKeysWithoutARestart() {
