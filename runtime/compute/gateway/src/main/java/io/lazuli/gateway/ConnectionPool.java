@@ -9,7 +9,8 @@ import java.util.Map;
 /** Keeps the unused HTTP/1 connections of one event loop to instances. */
 final class ConnectionPool {
 
-    private static final int MAX_IDLE_PER_UPSTREAM = 256;
+    /** The JDK's server closes idle connections above 200 without notice, which fails a POST that is sent on one. */
+    private static final int MAX_IDLE_PER_UPSTREAM = 64;
 
     /** The most recently used is last and is taken first, so that spare connections expire. */
     private final Map<Upstream, Deque<UpstreamConnection>> idle = new HashMap<>();
