@@ -2,13 +2,17 @@ package io.lazuli.bench;
 
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.gateway.GatewaySettings;
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.net.certificate.CaDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,11 +29,18 @@ import picocli.CommandLine.Option;
 /**
  * Compares the gateway with nginx as a proxy before the same static origin, another nginx, all on the loopback interface.
  * Both keep their connections and add forwarded headers. They take turns, and the median round counts. Run by hand.
+ * With TLS and HTTP/2 both have the same cipher, and still reach the origin by plain HTTP/1.1.
  */
 @Command(name = "gateway-benchmark", mixinStandardHelpOptions = true, sortOptions = false, showDefaultValues = true)
 public final class GatewayBenchmark implements Callable<Integer> {
 
     private static final Pattern WRK_RESULT = Pattern.compile("(?s)(\\d+) requests in.*Requests/sec:\\s*([\\d.]+)");
+    private static final String CIPHER = "TLS_AES_128_GCM_SHA256";
+    private static final Pattern H2LOAD_RESULT = Pattern.compile("(?s)Cipher: " + CIPHER + ".*Application protocol: h2\\n"
+            + ".*finished in \\S+ ([\\d.]+) req/s.* ([1-9]\\d*) succeeded, 0 failed, 0 errored.* 0 3xx, 0 4xx, 0 5xx");
+    /** With frames as large as the gateway's. */
+    private static final String TLS =
+            "ssl_certificate %1$s; ssl_certificate_key %1$s; ssl_protocols TLSv1.3; http2_chunk_size 16k;";
     private static final String NGINX = """
             daemon off; worker_processes %d; pid %s.pid; error_log stderr;
             events { worker_connections 1000; }
@@ -45,7 +56,7 @@ public final class GatewayBenchmark implements Callable<Integer> {
     private static final String PROXY = """
             upstream origin { server 127.0.0.1:%d; keepalive 128; keepalive_requests 100000000; }
             server {
-              listen 127.0.0.1:%d reuseport;
+              listen 127.0.0.1:%d reuseport %s; %s
               location / {
                 proxy_pass http://origin; proxy_http_version 1.1; proxy_set_header Connection "";
                 proxy_buffering off; proxy_buffer_size 128k; proxy_buffers 4 128k;
@@ -54,6 +65,8 @@ public final class GatewayBenchmark implements Callable<Integer> {
               }
             }
             """;
+
+    private enum Protocol { HTTP1, H2 }
 
     private record Server(String name, Process process, int port) {
 
@@ -71,11 +84,17 @@ public final class GatewayBenchmark implements Callable<Integer> {
 
     private record Latency(double p50Millis, double p99Millis) {}
 
+    @Option(names = "--protocols", split = ",", defaultValue = "HTTP1,H2", description = "HTTP1 is plain, and H2 has TLS.")
+    private List<Protocol> protocols;
+
     @Option(names = "--bytes", split = ",", defaultValue = "1024,102400", description = "Sizes of answers.")
     private List<Integer> sizes;
 
-    @Option(names = "--connections", defaultValue = "64", description = "Of the client.")
+    @Option(names = "--connections", defaultValue = "64", description = "Of the client; with H2 its streams in all.")
     private int connections;
+
+    @Option(names = "--streams", defaultValue = "4", description = "Of each H2 connection.")
+    private int streams;
 
     @Option(names = "--seconds", defaultValue = "3", description = "Of each measurement.")
     private int seconds;
@@ -96,7 +115,7 @@ public final class GatewayBenchmark implements Callable<Integer> {
     private Path directory;
 
     public static void main(String[] args) {
-        System.exit(new CommandLine(new GatewayBenchmark()).execute(args));
+        System.exit(new CommandLine(new GatewayBenchmark()).setCaseInsensitiveEnumValuesAllowed(true).execute(args));
     }
 
     @Override
@@ -111,15 +130,69 @@ public final class GatewayBenchmark implements Callable<Integer> {
         }
         int originPort = Servers.freePort();
         start("origin", originPort, nginx("origin", 1, ORIGIN.formatted(originPort)));
-        int nginxPort = Servers.freePort();
-        Server nginx = start("nginx", nginxPort, nginx("proxy", threads, PROXY.formatted(originPort, nginxPort)));
-        int gatewayPort = Servers.freePort();
-        Server gateway = start("gateway", gatewayPort, GatewayProcess.command(gatewayPort, originPort, threads, directory));
-        for (int size : sizes) {
-            compare(nginx, gateway, size);
+        if (protocols.contains(Protocol.HTTP1)) {
+            Server nginx = startNginx(originPort, "", "");
+            Server gateway = startGateway(originPort, List.of());
+            for (int size : sizes) {
+                compare(nginx, gateway, size);
+            }
+        }
+        if (protocols.contains(Protocol.H2)) {
+            Path certificates = issueCertificate();
+            Server nginx = startNginx(originPort, "ssl http2", TLS.formatted(certificates.resolve(CaDirectory.NODE)));
+            Server gateway = startGateway(
+                    originPort, List.of("-Dlazuli.tls.directory=" + certificates, "-Dlazuli.tls.clients=required"));
+            for (int size : sizes) {
+                compareByHttp2(nginx, gateway, size);
+            }
         }
         servers.close();
         return 0;
+    }
+
+    private Path issueCertificate() throws IOException {
+        CaDirectory ca = new CaDirectory(directory.resolve("certs"));
+        NodeId node = new NodeId("bench");
+        Instant now = Instant.ofEpochMilli(Clock.system().epochMillis());
+        ca.create(List.of(), now);
+        ca.issue(node, List.of(GatewayProcess.LOOPBACK), now.plus(Duration.ofDays(CaDirectory.NODE_LIFE_DAYS)));
+        return ca.directoryOf(node);
+    }
+
+    private Server startNginx(int originPort, String listenOptions, String directives) throws IOException, InterruptedException {
+        int port = Servers.freePort();
+        return start("nginx", port,
+                nginx("proxy-" + port, threads, PROXY.formatted(originPort, port, listenOptions, directives)));
+    }
+
+    private Server startGateway(int originPort, List<String> options) throws IOException, InterruptedException {
+        int port = Servers.freePort();
+        return start("gateway", port, GatewayProcess.command(port, originPort, threads, directory, options));
+    }
+
+    private void compareByHttp2(Server nginx, Server gateway, int size) throws Exception {
+        // In rounds, because the beginning and the end of connections must be compiled too.
+        for (int warmed = 0; warmed < warmUpSeconds; warmed += seconds) {
+            h2load(gateway, size);
+        }
+        List<Throughput> most =
+                medians(() -> h2load(nginx, size), () -> h2load(gateway, size), Comparator.comparing(Throughput::perSecond));
+        System.out.printf("%d bytes by TLS and HTTP/2, %d connections of %d streams, %d threads%n",
+                size, Math.ceilDiv(connections, streams), streams, threads);
+        System.out.printf(Locale.ROOT, "%s%n%s%n  gateway/nginx: requests/s %.2f (target at least 0.7)%n",
+                row(nginx, most.get(0)), row(gateway, most.get(1)), most.get(1).perSecond() / most.get(0).perSecond());
+    }
+
+    private Throughput h2load(Server server, int size) throws IOException, InterruptedException {
+        long cpuBefore = server.cpuNanos();
+        String output = servers.run("h2load", List.of("h2load", "-t1", "-c" + Math.ceilDiv(connections, streams), "-m" + streams,
+                "-D" + seconds, "--tls13-ciphers=" + CIPHER, server.url(size).toString().replace("http:", "https:")));
+        Matcher result = H2LOAD_RESULT.matcher(output);
+        if (!result.find()) {
+            throw new IOException("requests through " + server.name() + " failed, or had another protocol:\n" + output);
+        }
+        double cpuMicros = (server.cpuNanos() - cpuBefore) / 1e3;
+        return new Throughput(Double.parseDouble(result.group(1)), cpuMicros / Long.parseLong(result.group(2)));
     }
 
     private void compare(Server nginx, Server gateway, int size) throws Exception {
@@ -142,9 +215,14 @@ public final class GatewayBenchmark implements Callable<Integer> {
                 most.get(1).perSecond() / most.get(0).perSecond(), latencies.get(1).p99Millis() / latencies.get(0).p99Millis());
     }
 
+    private static String row(Server server, Throughput most) {
+        return String.format(Locale.ROOT, "  %-8s %7.0f requests/s %7.1f us CPU each",
+                server.name(), most.perSecond(), most.cpuMicrosPerRequest());
+    }
+
     private static void print(Server server, Throughput most, Latency latency) {
-        System.out.printf(Locale.ROOT, "  %-8s %7.0f requests/s %7.1f us CPU each   p50 %6.2f ms   p99 %6.2f ms%n",
-                server.name(), most.perSecond(), most.cpuMicrosPerRequest(), latency.p50Millis(), latency.p99Millis());
+        System.out.printf(Locale.ROOT, "%s   p50 %6.2f ms   p99 %6.2f ms%n",
+                row(server, most), latency.p50Millis(), latency.p99Millis());
     }
 
     private <T> List<T> medians(Callable<T> one, Callable<T> other, Comparator<T> order) throws Exception {

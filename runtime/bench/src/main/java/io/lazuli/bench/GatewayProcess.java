@@ -1,5 +1,6 @@
 package io.lazuli.bench;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.gateway.Gateway;
 import io.lazuli.gateway.GatewayLocation;
@@ -10,6 +11,9 @@ import io.lazuli.host.Route;
 import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.Clock;
+import io.lazuli.net.listen.ClientPorts;
+import io.lazuli.net.tls.CloudTls;
+import io.lazuli.net.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,8 +41,9 @@ final class GatewayProcess {
         return command;
     }
 
-    static List<String> command(int port, int originPort, int eventLoops, Path logDirectory) {
+    static List<String> command(int port, int originPort, int eventLoops, Path logDirectory, List<String> options) {
         List<String> command = java();
+        command.addAll(options);
         command.addAll(List.of(
                 "-Dlazuli.gateway.event-loops=" + eventLoops, "-Dlazuli.log.dir=" + logDirectory,
                 GatewayProcess.class.getName(), "" + port, "" + originPort));
@@ -49,8 +54,10 @@ final class GatewayProcess {
         GatewayLocation location = new GatewayLocation("bench", "bench", LOOPBACK, Integer.parseInt(args[0]), 0, "", false);
         WebInstance origin =
                 new WebInstance(new InstanceKey("bench", "web", 0), LOOPBACK, Integer.parseInt(args[1]), InstanceState.READY, "");
-        GatewaySettings settings = GatewaySettings.of(ConfigFactory.load());
-        try (Gateway gateway = Gateway.start(settings, location, Clock.system(), Optional::empty).toCompletableFuture().join()) {
+        Config config = ConfigFactory.load();
+        try (ClientPorts ports = new ClientPorts(config, new CloudTls(TlsSettings.of(config), LOOPBACK, Clock.system()));
+                Gateway gateway = Gateway.start(GatewaySettings.of(config, ports.of("gateway"), Optional.empty()), location,
+                        Clock.system(), Optional::empty).toCompletableFuture().join()) {
             gateway.update(List.of(new WebRoleInfo("bench", "web", List.of(Route.parse(LOOPBACK)), "")), List.of(origin));
             gateway.listen().toCompletableFuture().join();
             System.in.readAllBytes();
