@@ -37,6 +37,7 @@ public enum Prerequisite {
     MOUNTS("Run as root on Linux, to mount file systems.", "unshare --mount mount -t tmpfs tmpfs /tmp"),
     NAMESPACES("Run as root on Linux, to make namespaces, and install the package iproute2.",
             "unshare --net --pid --mount-proc --fork ip link"),
+    NGHTTP2("Install the package nghttp2-client.", "command -v nghttp && command -v h2load"),
     NGINX("Install the package nginx-light.", "test -x /usr/sbin/nginx"),
     NODE_JS("Install the packages nodejs and npm.", "command -v node && command -v npm"),
     OPENSSL("Install the package openssl.", "command -v openssl"),

@@ -107,6 +107,11 @@ public final class LazuliCloud implements Cloud {
         return inNewDirectory(nodes, "").found(PortClaim.FIRST_OFFSET, offset -> { }, "--tls", "--https", "required");
     }
 
+    /** As {@link #startWithTls}, but clients may also come without TLS. */
+    public static LazuliCloud startWithOptionalTls(int nodes) {
+        return inNewDirectory(nodes, "").found(PortClaim.FIRST_OFFSET, offset -> { }, "--tls", "--https", "optional");
+    }
+
     private static LazuliCloud inNewDirectory(int nodes, String options) {
         return new LazuliCloud(Launcher.temporaryDirectory("lazuli-cloud"), nodes, GROUPS + " " + options);
     }
