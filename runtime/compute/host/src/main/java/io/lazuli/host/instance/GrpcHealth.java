@@ -2,14 +2,12 @@ package io.lazuli.host.instance;
 
 import io.lazuli.host.instance.HealthProbe.Result;
 import io.netty.handler.codec.http2.Http2Headers;
-import java.io.IOException;
+import java.io.ByteArrayOutputStream;
 import java.net.HttpURLConnection;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.apache.pekko.protobufv3.internal.ByteString;
-import org.apache.pekko.protobufv3.internal.UnknownFieldSet;
 
 /** Writes the request of gRPC's health check, and judges its answer. It does no I/O. */
 final class GrpcHealth {
@@ -22,8 +20,10 @@ final class GrpcHealth {
     private static final String UNAUTHENTICATED = "16";
     /** In the order of their numbers. */
     private static final List<String> SERVING_STATUSES = List.of("UNKNOWN", "SERVING", "NOT_SERVING", "SERVICE_UNKNOWN");
-    /** The only field of both messages: the service in the request, and its status in the answer. */
-    private static final int FIELD_NUMBER = 1;
+    /** In Protobuf these begin the only field of the request, and that of the answer. */
+    private static final int SERVICE_TAG = 0x0a;
+    private static final int STATUS_TAG = 0x08;
+    private static final int VARINT_BASE = 128;
     /** A flag for compression, and a length of four bytes. */
     private static final int PREFIX_BYTES = 5;
     private static final int MAX_QUOTED_CHARS = 120;
@@ -46,11 +46,17 @@ final class GrpcHealth {
     }
 
     byte[] body() {
-        UnknownFieldSet.Field name =
-                UnknownFieldSet.Field.newBuilder().addLengthDelimited(ByteString.copyFromUtf8(service)).build();
-        byte[] message = service.isEmpty() ? new byte[0]
-                : UnknownFieldSet.newBuilder().addField(FIELD_NUMBER, name).build().toByteArray();
-        return ByteBuffer.allocate(PREFIX_BYTES + message.length).put((byte) 0).putInt(message.length).put(message).array();
+        byte[] name = service.getBytes(StandardCharsets.UTF_8);
+        ByteArrayOutputStream message = new ByteArrayOutputStream();
+        message.write(SERVICE_TAG);
+        int length = name.length;
+        for (; length >= VARINT_BASE; length /= VARINT_BASE) {
+            message.write(VARINT_BASE + length % VARINT_BASE);
+        }
+        message.write(length);
+        message.writeBytes(name);
+        return ByteBuffer.allocate(PREFIX_BYTES + message.size()).put((byte) 0).putInt(message.size()).put(message.toByteArray())
+                .array();
     }
 
     Result judge(Http2Probe.Reply reply) {
@@ -80,13 +86,8 @@ final class GrpcHealth {
         if (body.length < PREFIX_BYTES || message.get() != 0 || message.getInt() != message.remaining()) {
             return "something else than one uncompressed message";
         }
-        try {
-            List<Long> values = UnknownFieldSet.parseFrom(ByteString.copyFrom(message)).getField(FIELD_NUMBER).getVarintList();
-            long number = values.isEmpty() ? 0 : values.getLast();
-            return SERVING_STATUSES.get(number >= 0 && number < SERVING_STATUSES.size() ? (int) number : 0);
-        } catch (IOException e) {
-            return "a message that is no valid Protobuf";
-        }
+        int number = message.remaining() >= 2 && message.get() == STATUS_TAG ? Byte.toUnsignedInt(message.get()) : 0;
+        return SERVING_STATUSES.get(number < SERVING_STATUSES.size() ? number : 0);
     }
 
     private static String decoded(String message) {
