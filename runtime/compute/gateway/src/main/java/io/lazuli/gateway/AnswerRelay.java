@@ -69,7 +69,11 @@ final class AnswerRelay {
         if (content.decoderResult().isFailure()) {
             return Progress.INVALID;
         }
-        passBody(content.content());
+        passBody(call == null ? content.content() : call.answerBody(content.content()));
+        if (call != null && call.isStopped()) {
+            endBody(GrpcHeaders.trailers(GrpcStatus.UNAVAILABLE, GrpcCall.NOT_READY));
+            return Progress.COMPLETE;
+        }
         if (content instanceof LastHttpContent last && begun() && !tunnel()) {
             endBody(last.trailingHeaders());
             return Progress.COMPLETE;
@@ -78,9 +82,6 @@ final class AnswerRelay {
     }
 
     private void passBody(ByteBuf content) {
-        if (call != null) {
-            call.answerBody(content);
-        }
         if (gzip == null) {
             write(content);
         } else {

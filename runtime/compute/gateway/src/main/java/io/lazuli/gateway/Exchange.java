@@ -437,7 +437,9 @@ final class Exchange implements RequestForwarder.Listener {
     private void reviewCall(Upstream upstream, long silentNanos, long nowNanos) {
         if (upstream.withdrawnFor(TimeUnit.MILLISECONDS.toNanos(upstream.listed().stopTimeoutMillis()), nowNanos)
                 || upstream.lostFor(limits.silenceNanos(), nowNanos)) {
-            endCall(GrpcStatus.UNAVAILABLE, "The instance is no longer ready.");
+            if (call.stop(nowNanos)) {
+                endCall(GrpcStatus.UNAVAILABLE, GrpcCall.NOT_READY);
+            }
         } else if (silentNanos >= limits.streamSilenceNanos()) {
             endCall(GrpcStatus.UNAVAILABLE, "The call has been silent for too long.");
         } else if (call.isStream() && !hasPassed(role.signIn())) {

@@ -10,8 +10,11 @@ import java.util.concurrent.TimeUnit;
 /** What the gateway knows of one gRPC call: its deadline, its messages and its status. It does no I/O. */
 public final class GrpcCall {
 
+    public static final String NOT_READY = "The instance is no longer ready.";
+
     /** A client's deadline runs from before the gateway's, so it cancels up to this much earlier. */
     private static final long MAX_DEADLINE_LEAD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long LAST_MESSAGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final HttpHeaders request;
     private final long startNanos;
@@ -19,6 +22,8 @@ public final class GrpcCall {
     private final MessageScanner sent = new MessageScanner();
     private final MessageScanner answered = new MessageScanner();
     private boolean foreignAnswer;
+    private boolean stopping;
+    private long stoppingSinceNanos;
     private GrpcStatus status = GrpcStatus.UNKNOWN;
 
     public GrpcCall(HttpHeaders request, long startNanos) {
@@ -52,8 +57,26 @@ public final class GrpcCall {
         answerTrailers(head.headers());
     }
 
-    public void answerBody(ByteBuf content) {
-        answered.scan(content);
+    /** Returns the part that the client is to get. It shares the caller's reference. */
+    public ByteBuf answerBody(ByteBuf content) {
+        return content.slice(content.readerIndex(), answered.scan(content, stopping));
+    }
+
+    /**
+     * Lets no further message of the answer begin, because a client may report a cut message instead of the status after it.
+     * Returns whether the status is due: no message is under way, or its time is over.
+     */
+    public boolean stop(long nowNanos) {
+        if (!stopping) {
+            stopping = true;
+            stoppingSinceNanos = nowNanos;
+        }
+        return foreignAnswer || isStopped() || nowNanos - stoppingSinceNanos >= LAST_MESSAGE_NANOS;
+    }
+
+    /** Whether the last message after {@link #stop} has passed. */
+    public boolean isStopped() {
+        return stopping && !answered.isInMessage();
     }
 
     public void answerTrailers(HttpHeaders trailers) {

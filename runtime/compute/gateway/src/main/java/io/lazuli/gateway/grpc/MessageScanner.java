@@ -15,8 +15,13 @@ final class MessageScanner {
     private long largestBytes;
 
     void scan(ByteBuf content) {
+        scan(content, false);
+    }
+
+    /** Returns how many bytes it has followed. */
+    int scan(ByteBuf content, boolean onlyCurrentMessage) {
         int index = content.readerIndex();
-        while (index < content.writerIndex()) {
+        while (index < content.writerIndex() && (!onlyCurrentMessage || isInMessage())) {
             if (bytesLeft > 0) {
                 int skipped = (int) Math.min(bytesLeft, content.writerIndex() - index);
                 bytesLeft -= skipped;
@@ -25,6 +30,11 @@ final class MessageScanner {
                 readPrefix(content.getUnsignedByte(index++));
             }
         }
+        return index - content.readerIndex();
+    }
+
+    boolean isInMessage() {
+        return prefixBytesRead > 0 || bytesLeft > 0;
     }
 
     private void readPrefix(int nextByte) {
