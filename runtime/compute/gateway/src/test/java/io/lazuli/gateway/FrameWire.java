@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** A client of HTTP/2 that sends whatever a test says. It acknowledges nothing and refills no window by itself. */
+/** One end of HTTP/2 that sends whatever a test says. It acknowledges nothing and refills no window by itself. */
 final class FrameWire {
 
     static final String PREFACE = "PRI * HTTP/2.0\n\nSM\n\n";
@@ -49,6 +49,8 @@ final class FrameWire {
     private final DefaultHttp2HeadersDecoder decoder = new DefaultHttp2HeadersDecoder(true, true);
     private final List<Frame> unclaimed = new ArrayList<>();
     private int lastStream = -1;
+    /** The gateway's first stream to an instance is 3. Tests call it 1, as at the client. */
+    private int streamOffset;
 
     /** The preface has been sent. */
     FrameWire(Wire wire) {
@@ -59,9 +61,32 @@ final class FrameWire {
         return new FrameWire(wire.send(PREFACE)).send(Http2FrameTypes.SETTINGS, 0, 0, new byte[0]);
     }
 
+    static FrameWire ofInstance(Wire wire) throws IOException {
+        return ofInstance(wire, Http2CodecUtil.SETTINGS_MAX_FRAME_SIZE, FRAME_BYTES);
+    }
+
+    /** Speaks first, as servers do. */
+    static FrameWire ofInstance(Wire wire, char setting, int value) throws IOException {
+        FrameWire server = new FrameWire(wire)
+                .send(Http2FrameTypes.SETTINGS, 0, 0, ByteBuffer.allocate(6).putChar(setting).putInt(value).array());
+        server.streamOffset = 2;
+        assertEquals(PREFACE, wire.read(24).replace("\r", ""));
+        return server.send(Http2FrameTypes.SETTINGS, Http2Flags.ACK, 0, new byte[0]);
+    }
+
+    FrameWire answer(int stream, boolean last, String... fields) throws Exception {
+        headers(stream, last, new DefaultHttp2Headers(false).status("200"), fields);
+        return this;
+    }
+
+    FrameWire goAway(int lastProcessed) throws IOException {
+        return send(Http2FrameTypes.GO_AWAY, 0, 0, ByteBuffer.allocate(8).putInt(shifted(lastProcessed, streamOffset)).array());
+    }
+
     FrameWire send(int type, int flags, int stream, byte[] payload) throws IOException {
         wire.send(ByteBuffer.allocate(9 + payload.length)
-                .putInt(payload.length << 8 | type).put((byte) flags).putInt(stream).put(payload).array());
+                .putInt(payload.length << 8 | type).put((byte) flags).putInt(shifted(stream, streamOffset)).put(payload)
+                .array());
         return this;
     }
 
@@ -104,7 +129,11 @@ final class FrameWire {
     }
 
     void cancel(int stream) throws IOException {
-        send(Http2FrameTypes.RST_STREAM, 0, stream, ByteBuffer.allocate(4).putInt((int) Http2Error.CANCEL.code()).array());
+        reset(stream, Http2Error.CANCEL);
+    }
+
+    FrameWire reset(int stream, Http2Error error) throws IOException {
+        return send(Http2FrameTypes.RST_STREAM, 0, stream, ByteBuffer.allocate(4).putInt((int) error.code()).array());
     }
 
     FrameWire grant(int stream, int bytes) throws IOException {
@@ -147,7 +176,8 @@ final class FrameWire {
     private Frame read() throws Exception {
         ByteBuffer header = ByteBuffer.wrap(bytes(wire.read(9)));
         String payload = wire.read(header.getInt(0) >>> 8);
-        return new Frame(header.get(3), header.get(4), header.getInt(5), payload, header.get(3) == Http2FrameTypes.HEADERS
+        int stream = shifted(header.getInt(5), -streamOffset);
+        return new Frame(header.get(3), header.get(4), stream, payload, header.get(3) == Http2FrameTypes.HEADERS
                 ? decoder.decodeHeaders(header.getInt(5), Unpooled.wrappedBuffer(bytes(payload))) : null);
     }
 
@@ -176,6 +206,10 @@ final class FrameWire {
         Frame frame = next(Http2FrameTypes.GO_AWAY, 0);
         assertEquals(error, Http2Error.valueOf(frame.intAt(4)), frame::toString);
         return frame.intAt(0);
+    }
+
+    private static int shifted(int stream, int offset) {
+        return stream == 0 || stream == Integer.MAX_VALUE ? stream : stream + offset;
     }
 
     private static byte[] bytes(String text) {
