@@ -47,6 +47,8 @@ class TrafficCommandsTest {
         assertEquals(List.of(2, 4, 2), Stream.of("/gateways/following", "/recent/live/requests", "/recent/staged/requests")
                 .map(path -> traffic.at(path).asInt()).toList());
         assertEquals(10, cloud.status().at("/traffic/0/stagedPercent").asInt());
+        Await.until("the metrics have the share", () -> cloud.admin().metrics(cloud.adminEndpoint("node-1")).join().orElse("")
+                .contains("lazuli_gateway_staged_ratio{deployment=\"shop\"} 0.1"));
     }
 
     private void closeAndSwap() throws IOException {
