@@ -235,7 +235,8 @@ public final class DeploymentTransfer implements ItemTransfer {
         requireOwnName(item);
         DeploymentJson.saved(item, options.id()).filter(saved -> packages.keepIfStored(saved.current().packageDigest()))
                 .ifPresent(saved -> FabricCalls.await(fabricOf(item).restores().check(item.name(), saved)
-                        .exceptionallyCompose(failure -> lacksWildcard(failure) || (options.replace() && mayBeMended(item, failure))
+                        .exceptionallyCompose(failure -> lacksWildcard(failure)
+                                || (options.replace() && mayBeMended(item, failure))
                                 ? CompletableFuture.completedStage(null) : CompletableFuture.failedStage(failure))));
     }
 
