@@ -218,7 +218,8 @@ public interface FabricService {
         public DeploymentInfo(
                 String name, String packageDigest, long createdAtMillis, boolean removing, List<RoleInfo> roles, boolean stopped,
                 List<String> missingSettings, String project) {
-            this(name, packageDigest, createdAtMillis, removing, roles, stopped, missingSettings, project, false, TrafficState.LIVE);
+            this(name, packageDigest, createdAtMillis, removing, roles, stopped, missingSettings, project, false,
+                    TrafficState.LIVE);
         }
 
         public DeploymentInfo(
