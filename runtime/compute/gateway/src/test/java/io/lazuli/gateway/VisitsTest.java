@@ -8,11 +8,10 @@ import io.lazuli.host.TrafficState;
 import io.lazuli.host.WebRoleInfo;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
 
 class VisitsTest extends SignInFixture {
 
-    @Test
+    @OverProtocols
     void maintenanceAwaitsEarlierRequestsAndItsAnswersAreNoErrors() throws Exception {
         start("");
         Wire earlier = client().request("GET /");

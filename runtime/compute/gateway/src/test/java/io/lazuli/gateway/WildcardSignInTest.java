@@ -6,11 +6,10 @@ import io.lazuli.host.Route;
 import io.lazuli.host.WebRoleInfo;
 import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 
 class WildcardSignInTest extends SignInFixture {
 
-    @Test
+    @OverProtocols
     void eachHostOfAWildcardHasItsOwnSessions() throws Exception {
         start(STAFF);
         gateway.update(List.of(new WebRoleInfo("shop", "web", List.of(Route.parse("*.example.org")), "").withSignIn(STAFF)),
