@@ -33,6 +33,8 @@ final class ClientStream extends MessageStream implements BufferedConnection, Do
     private static final Logger LOG = LoggerFactory.getLogger(ClientStream.class);
     /** About the memory of a stream that was refused a slot, which no other limit of the node counts. */
     private static final int REFUSED_STREAM_BYTES = 2 << 10;
+    /** About the memory of a decoded field's objects, which a few bytes of the client can create. */
+    private static final int FIELD_OBJECT_BYTES = 128;
 
     /** In AWAITING_END the next frame tells whether the request has a body. */
     private enum State { NEW, AWAITING_END, EXCHANGING, ANSWERED }
@@ -333,10 +335,14 @@ final class ClientStream extends MessageStream implements BufferedConnection, Do
     }
 
     /** A request whose answer has begun may be a conversation, which owes no bytes. */
+    private boolean owesBytes() {
+        return !requestComplete && !answerBegun && !isPaused() && (exchange == null || !exchange.isBetweenMessages());
+    }
+
     private void reviewBodyRate(long nowNanos) {
         long intervalMillis = loop.shared.settings.security().limits().bodyRateIntervalMillis();
         if (nowNanos - intervalSinceNanos >= TimeUnit.MILLISECONDS.toNanos(intervalMillis)) {
-            if (!requestComplete && !answerBegun && !isPaused() && slot.isPresent() && slots.isTooSlow(intervalBodyBytes)) {
+            if (owesBytes() && slot.isPresent() && slots.isTooSlow(intervalBodyBytes)) {
                 fail(Pages.CLIENT_TOO_SLOW);
             }
             intervalSinceNanos = nowNanos;
@@ -361,6 +367,9 @@ final class ClientStream extends MessageStream implements BufferedConnection, Do
     public long bufferedBytes() {
         if (exchange != null) {
             return backlogBytes() + exchange.backlogBytes();
+        }
+        if (state == State.AWAITING_END) {
+            return Http2Fields.listBytes(requestFields) + (long) FIELD_OBJECT_BYTES * requestFields.size();
         }
         return backlogBytes() + (slot.isEmpty() ? REFUSED_STREAM_BYTES : 0);
     }

@@ -326,6 +326,12 @@ final class Exchange implements RequestForwarder.Listener {
         return (perMessage ? call.largestRequestMessageBytes() : bodyBytes) > limits.bodyBytes();
     }
 
+    /** Whether this is a call to a gRPC server, and its client has no message under way. */
+    boolean isBetweenMessages() {
+        return state == State.SENT && call != null && !call.isInRequestMessage()
+                && forwarder.upstream().listed().protocol() == HttpProtocol.GRPC;
+    }
+
     void tunnelReceived(ByteBuf content) {
         forwarder.forward(content, false);
     }

@@ -209,6 +209,13 @@ class ClientSessionTest extends NetworkFixture {
     }
 
     @Test
+    void theFieldsOfAnUnfinishedRequestCountAsBufferMemory() throws Exception {
+        FrameWire client = startWithClient("buffer-memory = 16 KiB");
+        client.expectReset(Http2Error.INTERNAL_ERROR, client.open("GET", false, "a,b,".repeat(500).split(",")));
+        client.roundTrip();
+    }
+
+    @Test
     void pingsDoNotKeepAnIdleConnection() throws Exception {
         FrameWire client = startWithClient("");
         passMillis(74_000);

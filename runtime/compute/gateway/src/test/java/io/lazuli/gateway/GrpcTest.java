@@ -91,6 +91,36 @@ class GrpcTest extends SignInFixture {
     }
 
     @Test
+    void emptyFramesEndNeitherConnection() throws Exception {
+        start("");
+        begin();
+        converse();
+        for (int i = 0; i < 10; i++) {
+            client.data(1, "", false);
+            server.data(1, "", false);
+        }
+        pass(client, MESSAGE, server);
+        pass(server, MESSAGE, client);
+    }
+
+    @Test
+    void onAFullPortAClientMayPauseBetweenMessagesButNotWithinOne() throws Exception {
+        start("max-connections = 4");
+        begin();
+        pass(client, MESSAGE, server);
+        int stalled = client.post("content-type", TYPE);
+        client.data(stalled, MESSAGE.substring(0, 6), false);
+        client.post("content-type", TYPE);
+        server.head(stalled);
+        client.roundTrip();
+        clock.advanceMillis(10_000);
+
+        assertTrue(client.head(stalled).endsStream());
+        assertFalse(client.roundTrip().hasGot(Http2FrameTypes.HEADERS, 1));
+        pass(client, MESSAGE, server);
+    }
+
+    @Test
     void trailersOnlyStayOneFrameAndAreLoggedByTheirStatus() throws Exception {
         start("");
         begin();

@@ -47,6 +47,10 @@ public final class GrpcCall {
         sent.scan(content);
     }
 
+    public boolean isInRequestMessage() {
+        return sent.isInMessage();
+    }
+
     public long largestRequestMessageBytes() {
         return sent.largestBytes();
     }

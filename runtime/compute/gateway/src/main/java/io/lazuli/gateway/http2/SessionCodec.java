@@ -32,6 +32,8 @@ final class SessionCodec extends Http2ConnectionHandler {
     /** It is refilled as bytes arrive, so that a paused stream does not block its siblings. */
     private static final int CONNECTION_WINDOW_BYTES = 4 << 20;
     private static final int MAX_QUEUED_CONTROL_FRAMES = 1_000;
+    /** In a row. Some libraries make a frame of each empty write, and Netty would end the connection at the third. */
+    private static final int MAX_EMPTY_DATA_FRAMES = 1_000;
     /** The peer chooses the size of the table that compresses our headers, and could ask for 4 GiB. */
     private static final int MAX_HEADER_TABLE_BYTES = 64 << 10;
     private static final WriteBufferWaterMark WATER_MARKS = new WriteBufferWaterMark(64 << 10, 128 << 10);
@@ -255,6 +257,7 @@ final class SessionCodec extends Http2ConnectionHandler {
             return connection(state).initialSettings(settings)
                     .headerSensitivityDetector((name, value) -> Http2Fields.isNeverIndexed(name))
                     .encoderIgnoreMaxHeaderListSize(true).encoderEnforceMaxQueuedControlFrames(MAX_QUEUED_CONTROL_FRAMES)
+                    .decoderEnforceMaxConsecutiveEmptyDataFrames(MAX_EMPTY_DATA_FRAMES)
                     .decoderEnforceMaxRstFramesPerWindow(maxResets, Http2Session.RESET_INTERVAL_SECONDS)
                     .encoderEnforceMaxRstFramesPerWindow(maxResets, Http2Session.RESET_INTERVAL_SECONDS).build();
         }
