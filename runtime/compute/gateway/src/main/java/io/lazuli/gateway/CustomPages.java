@@ -7,6 +7,8 @@ import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.pacing.Backoff;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -50,6 +53,9 @@ final class CustomPages implements AutoCloseable {
     private final Map<Slot, PageContent> shown = new ConcurrentHashMap<>();
     private final Map<Slot, PageFile> wanted = new HashMap<>();
     private final Map<PageFile, PageContent> loaded = new HashMap<>();
+    private final Map<PageFile, String> owners = new HashMap<>();
+    /** The sizes of the pages that did not fit. They are read again when they do. */
+    private final Map<PageFile, Integer> evictedBytes = new HashMap<>();
     private final Set<PageFile> pending = new HashSet<>();
     private volatile Function<PageFile, CompletionStage<PageContent>> source =
             file -> CompletableFuture.failedStage(new IllegalStateException("the gateway has no packages"));
@@ -75,19 +81,33 @@ final class CustomPages implements AutoCloseable {
 
     synchronized void update(List<WebRoleInfo> roles) {
         wanted.clear();
+        owners.clear();
         for (WebRoleInfo role : roles) {
-            want(new Slot(role, false), role.policy().errorPage());
-            want(new Slot(role, true), role.policy().maintenancePage());
+            want(role, false, role.policy().errorPage());
+            want(role, true, role.policy().maintenancePage());
         }
-        loaded.keySet().retainAll(Set.copyOf(wanted.values()));
+        loaded.keySet().retainAll(owners.keySet());
+        evictedBytes.keySet().retainAll(owners.keySet());
         shown.keySet().retainAll(wanted.keySet());
         showLoaded();
+        loadMissing();
     }
 
-    private void want(Slot slot, PageFile file) {
+    /** The catalog names only projects with their own network. */
+    private void want(WebRoleInfo role, boolean maintenance, PageFile file) {
         if (file.isSet()) {
-            wanted.put(slot, file);
-            if (!loaded.containsKey(file) && pending.add(file)) {
+            wanted.put(new Slot(role, maintenance), file);
+            owners.putIfAbsent(file, role.exposure().hasOwnNetwork() ? "project " + role.exposure().project()
+                    : "deployment " + role.deployment());
+        }
+    }
+
+    private void loadMissing() {
+        long freeBytes = MAX_TOTAL_BYTES - sizeBytes(loaded.values());
+        for (PageFile file : owners.keySet()) {
+            int knownBytes = evictedBytes.getOrDefault(file, 0);
+            if (!loaded.containsKey(file) && knownBytes <= freeBytes && pending.add(file)) {
+                freeBytes -= knownBytes;
                 schedule(file, 0);
             }
         }
@@ -99,7 +119,7 @@ final class CustomPages implements AutoCloseable {
 
     @SuppressWarnings("FutureReturnValueIgnored") // The task handles its failures.
     private synchronized void schedule(PageFile file, int failures) {
-        if (wanted.containsValue(file) && !readers.isShutdown()) {
+        if (owners.containsKey(file) && !readers.isShutdown()) {
             readers.schedule(() -> load(file, failures), BACKOFF.delayMillis(failures), TimeUnit.MILLISECONDS);
         } else {
             pending.remove(file);
@@ -108,7 +128,6 @@ final class CustomPages implements AutoCloseable {
 
     private void load(PageFile file, int failures) {
         try {
-            requireCapacity();
             add(file, source.apply(file).toCompletableFuture().get());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -119,26 +138,39 @@ final class CustomPages implements AutoCloseable {
         }
     }
 
-    /** At the limit, the former pages are dropped first. */
-    private synchronized void requireCapacity() {
-        if (sizeBytes(shown.values()) >= MAX_TOTAL_BYTES) {
-            shown.values().retainAll(Set.copyOf(loaded.values()));
-        }
-        if (sizeBytes(loaded.values()) >= MAX_TOTAL_BYTES) {
-            throw new IllegalStateException("the pages of all roles take " + (MAX_TOTAL_BYTES >> 20) + " MiB; make some smaller");
-        }
-    }
-
     private static long sizeBytes(Collection<PageContent> pages) {
         return pages.stream().distinct().mapToLong(page -> page.bytes().length).sum();
     }
 
     private synchronized void add(PageFile file, PageContent content) {
         pending.remove(file);
-        if (wanted.containsValue(file)) {
-            loaded.put(file, content);
-            showLoaded();
+        if (!owners.containsKey(file)) {
+            return;
         }
+        evictedBytes.remove(file);
+        loaded.put(file, content);
+        showLoaded();
+        if (sizeBytes(shown.values()) > MAX_TOTAL_BYTES) {
+            while (sizeBytes(loaded.values()) > MAX_TOTAL_BYTES) {
+                evictFromLargestOwner();
+            }
+            // This drops the former pages too.
+            shown.values().retainAll(Set.copyOf(loaded.values()));
+        }
+    }
+
+    private void evictFromLargestOwner() {
+        Map<String, Long> bytesByOwner = loaded.keySet().stream()
+                .collect(Collectors.groupingBy(owners::get, Collectors.summingLong(this::loadedBytes)));
+        PageFile file = Collections.max(loaded.keySet(), Comparator
+                .comparingLong((PageFile each) -> bytesByOwner.get(owners.get(each))).thenComparingInt(this::loadedBytes));
+        evictedBytes.put(file, loaded.remove(file).bytes().length);
+        LOG.warn("The gateway does not show the page {} of {}, because all pages take more than {} MiB. Make some smaller.",
+                file.path(), owners.get(file), MAX_TOTAL_BYTES >> 20);
+    }
+
+    private int loadedBytes(PageFile file) {
+        return loaded.get(file).bytes().length;
     }
 
     @Override

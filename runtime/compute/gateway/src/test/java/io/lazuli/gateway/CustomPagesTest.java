@@ -5,13 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.lazuli.gateway.http.Page;
+import io.lazuli.host.Exposure;
 import io.lazuli.host.GatewayPolicy;
+import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.PageContent;
 import io.lazuli.host.RequestLimits;
 import io.lazuli.host.WebRoleInfo;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +22,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -54,12 +59,39 @@ class CustomPagesTest {
         }
     }
 
+    @Test
+    void aProjectThatFillsTheMemoryMakesRoomForOthersAndGetsItBack() throws InterruptedException {
+        int count = 16;
+        byte[] bytes = new byte[(int) (CustomPages.MAX_TOTAL_BYTES / count)];
+        List<WebRoleInfo> large = IntStream.range(0, count).mapToObj(i -> new WebRoleInfo("d" + i, "web", List.of(), "")
+                .withPolicy(role("page" + i).policy()).withExposure(new Exposure("large", true, NetworkOptions.NONE))).toList();
+        List<WebRoleInfo> all = new ArrayList<>(large);
+        all.add(role("late"));
+        try (CustomPages pages = new CustomPages()) {
+            pages.readFrom(file -> CompletableFuture.completedFuture(new PageContent("text/html", bytes)));
+            pages.update(large);
+            await(() -> shown(pages, large) == count);
+            pages.update(all);
+            await(() -> shown(pages, large) == count - 1 && shown(pages, all) == count);
+            pages.update(large);
+            await(() -> shown(pages, large) == count);
+        }
+    }
+
+    private static long shown(CustomPages pages, List<WebRoleInfo> roles) {
+        return roles.stream().filter(role -> !pages.error(role, OWN).equals(OWN)).count();
+    }
+
+    private void await(BooleanSupplier condition) throws InterruptedException {
+        while (!condition.getAsBoolean()) {
+            assertNull(reads.poll(1, TimeUnit.MILLISECONDS), "a page is read once");
+        }
+    }
+
     private Page deliver(CustomPages pages, WebRoleInfo role) throws InterruptedException {
         byte[] bytes = role.policy().errorPage().path().getBytes(StandardCharsets.UTF_16);
         reads.take().complete(new PageContent("text/html", bytes));
-        while (!Arrays.equals(bytes, pages.error(role, OWN).body())) {
-            assertNull(reads.poll(1, TimeUnit.MILLISECONDS), "a page is read once");
-        }
+        await(() -> Arrays.equals(bytes, pages.error(role, OWN).body()));
         return pages.error(role, OWN);
     }
 
