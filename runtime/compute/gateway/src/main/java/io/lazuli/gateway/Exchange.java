@@ -239,6 +239,11 @@ final class Exchange implements RequestForwarder.Listener {
         return onStaged || forwarder.acquire(role, nowNanos);
     }
 
+    @Override
+    public boolean turnToOtherSide() {
+        return policy.turnFrom(side);
+    }
+
     private void awaitInstance(long nowNanos) {
         if (wait == null) {
             wait = new InstanceWait(loop, client, request, this::dispatchAgain);
@@ -529,7 +534,8 @@ final class Exchange implements RequestForwarder.Listener {
 
     @Override
     public void instanceFailed(String reason) {
-        boolean undeclared = call != null && role.instances().stream().anyMatch(instance -> !instance.protocol().isHttp2());
+        boolean undeclared = call != null
+                && shared.table.role(side).instances().stream().anyMatch(instance -> !instance.protocol().isHttp2());
         fail(shared.pages.failed(HttpResponseStatus.BAD_GATEWAY, role,
                 undeclared ? reason + ". A gRPC server needs the key protocol = grpc" : reason));
     }

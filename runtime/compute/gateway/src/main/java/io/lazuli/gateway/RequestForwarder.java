@@ -34,6 +34,9 @@ final class RequestForwarder {
         /** The instance is released, and the request needs a new attempt. */
         void attemptAbandoned();
 
+        /** A static site lacks the file. Returns whether the next attempt goes to the other side of a staged share. */
+        boolean turnToOtherSide();
+
         /** The listener may change the head before it is passed on. */
         void headReceived(HttpResponse head, boolean interim);
 
@@ -95,9 +98,11 @@ final class RequestForwarder {
         readAffinity(match.role());
     }
 
+    /** Both sides of a share use the cookie of the routed role, so that a browser keeps its instance through a swap. */
     private void readAffinity(ServedRole role) {
         if (affinity == null && !role.cookieName().isEmpty()) {
-            affinity = new Affinity(role, request.headers(), https, ThreadLocalRandom.current()::nextInt);
+            String name = role.info().staged() ? Affinity.cookieName(match.role().info()) : role.cookieName();
+            affinity = new Affinity(name, request.headers(), https, ThreadLocalRandom.current()::nextInt);
         }
     }
 
@@ -281,10 +286,14 @@ final class RequestForwarder {
         }
     }
 
-    /** While a static site is updated, a page of one version names files that only the instances of that version have. */
+    /** In an update or a share of a static site, a page names files that only the instances of its version have. */
     private boolean askOtherVersion() {
-        if (!upstream.listed().site() || askedOtherVersion || !onRoutedSide || !mayRepeat()
-                || !attempts.turnToOtherVersion(loop.shared.table.role(match.role().info()), upstream, loop.nowNanos())) {
+        if (!upstream.listed().site() || askedOtherVersion || !mayRepeat()) {
+            return false;
+        }
+        boolean inUpdate = onRoutedSide
+                && attempts.turnToOtherVersion(loop.shared.table.role(match.role().info()), upstream, loop.nowNanos());
+        if (!inUpdate && !listener.turnToOtherSide()) {
             return false;
         }
         askedOtherVersion = true;

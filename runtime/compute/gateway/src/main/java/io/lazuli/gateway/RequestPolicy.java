@@ -64,6 +64,14 @@ final class RequestPolicy {
                 : split.stagedRole(live.info(), table).map(staged -> request.access().narrow(staged, table));
     }
 
+    /** Follows a 404 of a static site on this side. Returns whether the next attempt goes to the other. */
+    boolean turnFrom(WebRoleInfo side) {
+        RouteTable table = shared.table;
+        return split != null && split.turnTo(
+                request.access().narrow(table.role(side.staged() ? role : role.asStaged()), table),
+                request.head().target().path());
+    }
+
     /** Must come before whatever keeps the answer out of shared caches. */
     void amend(HttpHeaders answer, boolean staged) {
         role.policy().responseHeaders().forEach((name, value) -> {

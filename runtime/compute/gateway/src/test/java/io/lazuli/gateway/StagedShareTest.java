@@ -63,6 +63,47 @@ class StagedShareTest extends SignInFixture {
     }
 
     @OverProtocols
+    void aStaticSiteGetsMissingAssetsButNoPagesFromTheOtherSide() throws Exception {
+        start("");
+        gateway.update(List.of(LIVE.withTraffic(new TrafficState(false, 50)), STAGED),
+                List.of(first.ready(Trait.SITE), second.ready(Trait.SITE, Trait.NEXT_VERSION)));
+        String missing = "HTTP/1.1 404 Not Found\nContent-Length: 2\nConnection: close\n\nno";
+        for (boolean staged : List.of(true, false)) {
+            for (int status : List.of(200, 404)) {
+                Wire client = client().request("GET /main.3f9a01bc.js", bucket(staged ? 0 : 99));
+                (staged ? second : first).asked().send(missing);
+                (staged ? first : second).asked().send(missing.replace("404", Integer.toString(status)));
+                client.expect(status);
+            }
+        }
+        for (String page : List.of("/new", "/v1.2/", "/new.html")) {
+            Wire client = client().request("GET " + page, bucket(99));
+            first.asked().send(missing);
+            client.expect(404);
+        }
+    }
+
+    @OverProtocols
+    void affinityOnTheStagedSideOutlastsTheStartOfTheLiveRole() throws Exception {
+        start("");
+        List<WebRoleInfo> roles = List.of(LIVE.withOnDemand(true).withTraffic(new TrafficState(false, 100)), STAGED);
+        WebInstance staged = second.ready(Trait.AFFINITY, Trait.NEXT_VERSION);
+        gateway.update(roles, List.of(staged));
+        String cookie = ask(second, bucket(0)).get("Set-Cookie").split(";", 2)[0];
+        gateway.update(roles, List.of(first.ready(Trait.AFFINITY), staged));
+        assertFalse(ask(second, bucket(0) + "; " + cookie).headers().containsKey("Set-Cookie"));
+    }
+
+    @OverProtocols
+    void aStagedEntityRoleGetsNoShare() throws Exception {
+        start("");
+        WebRoleInfo entities = new WebRoleInfo("shop", "web", List.of(), "", true, List.of(1L), true, List.of());
+        gateway.update(List.of(LIVE.withTraffic(new TrafficState(false, 100)), entities),
+                List.of(first.ready(), second.ready(Trait.NEXT_VERSION)));
+        ask(first);
+    }
+
+    @OverProtocols
     void theLiveSignInAndLimitsHoldOnBothSides() throws Exception {
         start(STAFF);
         GatewayPolicy limited = new GatewayPolicy(false, "", Map.of(), new RequestLimits(0, 0, 4, 5, 60_000, 5), "", "");

@@ -34,15 +34,15 @@ public final class Affinity {
     private final String spread;
 
     /** @param secure whether the browser speaks HTTPS */
-    public Affinity(ServedRole role, HttpHeaders request, boolean secure, IntSupplier random) {
-        cookie = RoutingCookie.read(request, role.cookieName(), secure, VALUE);
+    public Affinity(String cookieName, HttpHeaders request, boolean secure, IntSupplier random) {
+        cookie = RoutingCookie.read(request, cookieName, secure, VALUE);
         String presented = cookie.value();
         tag = presented.isEmpty() ? "" : presented.substring(0, TAG_CHARS);
         spread = presented.isEmpty() ? HexFormat.of().toHexDigits((byte) random.getAsInt()) : presented.substring(TAG_CHARS);
     }
 
     /** Roles share a host by their prefixes, so each has a cookie of its own. */
-    static String cookieName(WebRoleInfo role) {
+    public static String cookieName(WebRoleInfo role) {
         return NAME_PREFIX + tagOf(role.deployment() + "/" + role.role() + (role.staged() ? "/staged" : ""));
     }
 

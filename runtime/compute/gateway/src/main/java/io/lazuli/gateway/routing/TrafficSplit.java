@@ -18,10 +18,14 @@ public final class TrafficSplit {
     private static final String NAME_PREFIX = "lazuli-traffic-";
     private static final int BUCKETS = 100;
     private static final Pattern BUCKET = Pattern.compile("[0-9]{1,2}");
+    /** A path with an extension other than that of a page. */
+    private static final Pattern ASSET = Pattern.compile("(?i)\\.(?!html?$)[a-z0-9]++$");
     private static final long COOKIE_SECONDS = TimeUnit.DAYS.toSeconds(30);
 
     private final RoutingCookie cookie;
     private final int bucket;
+    /** Null while the bucket decides. */
+    private ServedRole otherSide;
 
     /** @param secure whether the browser speaks HTTPS */
     public TrafficSplit(String deployment, HttpHeaders request, boolean secure, RandomGenerator random) {
@@ -31,8 +35,22 @@ public final class TrafficSplit {
 
     /** Returns the staged role if the browser belongs there and an instance of it is Ready. */
     public Optional<ServedRole> stagedRole(WebRoleInfo live, RouteTable table) {
-        return bucket >= live.traffic().stagedPercent() ? Optional.empty()
-                : Optional.of(table.role(live.asStaged())).filter(staged -> !staged.ready().isEmpty());
+        boolean staged = otherSide == null ? bucket < live.traffic().stagedPercent() : otherSide.info().staged();
+        return !staged ? Optional.empty()
+                : Optional.of(table.role(live.asStaged())).filter(role -> !role.ready().isEmpty() && !role.info().entities());
+    }
+
+    /**
+     * Lets the other side serve an asset that a static site lacks, and returns whether it can. The page that names the asset may
+     * come from there: through a cache, without a cookie, or before the share has changed.
+     */
+    public boolean turnTo(ServedRole other, String path) {
+        if (other.ready().isEmpty() || !other.ready().stream().allMatch(each -> each.listed().site())
+                || !ASSET.matcher(path).find()) {
+            return false;
+        }
+        otherSide = other;
+        return true;
     }
 
     /** A shared cache must hand neither the cookie nor a staged answer to others. */

@@ -32,12 +32,12 @@ class AffinityCookieTest {
 
     private static String cookie(ServedRole role, int random) {
         HttpHeaders answer = new DefaultHttpHeaders();
-        new Affinity(role, new DefaultHttpHeaders(), false, () -> random).addTo(answer, role.ready().getFirst());
+        new Affinity(role.cookieName(), new DefaultHttpHeaders(), false, () -> random).addTo(answer, role.ready().getFirst());
         return answer.get("Set-Cookie").split(";")[0];
     }
 
     private static Upstream chosen(ServedRole role, String cookie) {
-        return new Affinity(role, new DefaultHttpHeaders().add("Cookie", cookie), false, () -> 0).choose(role, List.of());
+        return new Affinity(role.cookieName(), new DefaultHttpHeaders().add("Cookie", cookie), false, () -> 0).choose(role, List.of());
     }
 
     @Test
@@ -85,7 +85,7 @@ class AffinityCookieTest {
         if (beginsSession) {
             answer.add("Set-Cookie", "JSESSIONID=1");
         }
-        new Affinity(role, new DefaultHttpHeaders(), false, () -> 0).addTo(answer, role.ready().getFirst());
+        new Affinity(role.cookieName(), new DefaultHttpHeaders(), false, () -> 0).addTo(answer, role.ready().getFirst());
         assertEquals(cookies, answer.getAll("Set-Cookie").size());
         assertEquals(passed, answer.get("Cache-Control"));
     }
