@@ -4,13 +4,9 @@ import io.lazuli.gateway.grpc.GrpcCall;
 import io.lazuli.gateway.grpc.GrpcStatus;
 import io.lazuli.gateway.http.Page;
 import io.lazuli.gateway.http.RequestHead;
-import io.lazuli.gateway.http.ScopedCookies;
-import io.lazuli.gateway.routing.Access;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.gateway.routing.Upstream;
-import io.lazuli.gateway.signin.GuardedRequest;
-import io.lazuli.gateway.signin.Origins;
 import io.lazuli.host.EntityShortcut;
 import io.lazuli.host.HttpProtocol;
 import io.lazuli.host.SignInRule;
@@ -23,7 +19,6 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The state machine of one request, from its sign-in to the end of its answer. Runs on the client's event loop. */
@@ -43,12 +38,10 @@ final class Exchange implements RequestForwarder.Listener {
     private final Downstream client;
     private final RequestHead request;
     private final RoutedRequest routed;
-    private final Access access;
     private final RequestPolicy policy;
     private final EffectiveLimits limits;
     /** Null for any other request. */
     private final GrpcCall call;
-    private final boolean scopesCookies;
     private final Expectation expectation;
     private final long startNanos;
     private final ReplayBuffer replay;
@@ -74,14 +67,11 @@ final class Exchange implements RequestForwarder.Listener {
         this.routed = routed;
         RouteTable.Match match = routed.match();
         request = routed.head();
-        access = routed.access();
         shared = loop.shared;
-        role = access.narrow(match.role(), shared.table);
+        role = routed.access().narrow(match.role(), shared.table);
         side = role.info();
         policy = new RequestPolicy(shared, routed);
         limits = EffectiveLimits.of(role.info().policy().limits(), shared.settings);
-        scopesCookies = access.byTunnel() ? !shared.table.isTunnelHostOf(role.info(), request.target().host())
-                : !match.strippedPrefix().isEmpty() && role.info().exposure().hasOwnNetwork() && access.project().isEmpty();
         expectation = new Expectation(request, loop.times);
         startNanos = loop.nowNanos();
         replay = new ReplayBuffer(loop.limits, shared.replayBytes);
@@ -93,10 +83,8 @@ final class Exchange implements RequestForwarder.Listener {
     }
 
     void begin() {
-        if (scopesCookies) {
-            ScopedCookies.keepOwn(request.headers(), role.info().deployment());
-        }
-        Optional<Page> refusal = mayReach(role) ? policy.throttle(startNanos) : Optional.of(Pages.WRONG_NETWORK);
+        policy.scopeRequestCookies();
+        Optional<Page> refusal = policy.mayReach(role) ? policy.throttle(startNanos) : Optional.of(Pages.WRONG_NETWORK);
         Optional<Page> redirect = call == null ? policy.redirect() : Optional.empty();
         if (refusal.isPresent()) {
             fail(refusal.get());
@@ -111,15 +99,6 @@ final class Exchange implements RequestForwarder.Listener {
         }
     }
 
-    private ServedRole currentRole() {
-        RouteTable table = shared.table;
-        return access.narrow(table.role(role.info()), table);
-    }
-
-    private boolean mayReach(ServedRole served) {
-        return access.reaches(served.info().exposure(), shared.table);
-    }
-
     /** Until it has passed, the request neither counts as demand nor takes a place among those that wait. */
     private void admit(List<SignInRule> rules) {
         enter(State.ADMITTING);
@@ -127,10 +106,7 @@ final class Exchange implements RequestForwarder.Listener {
             fail(Pages.NO_SIGN_IN);
             return;
         }
-        Origins.Origin origin = access.byPrivateName() ? shared.origins.ofPrivateName(request.target())
-                : shared.origins.of(request.target(), shared.table, routed.https(), routed.local());
-        GuardedRequest visit = new GuardedRequest(request, routed.match(), origin);
-        admission = new Admission(loop, visit, rules, startNanos);
+        admission = new Admission(loop, policy.guarded(), rules, startNanos);
         admission.decide(this::admitted, this::flushRequest);
     }
 
@@ -142,7 +118,7 @@ final class Exchange implements RequestForwarder.Listener {
             answerWith(ownAnswer.get());
         } else {
             enter(State.CHOOSING);
-            role = currentRole();
+            role = policy.reachable(role.info());
             proceed(loop.nowNanos());
         }
     }
@@ -186,7 +162,7 @@ final class Exchange implements RequestForwarder.Listener {
 
     /** Without a Ready instance a command waits, or is refused, as any request. */
     private void commandRead() {
-        role = currentRole();
+        role = policy.reachable(role.info());
         if (admitAgain(SignInRule.OFF)) {
             return;
         }
@@ -263,14 +239,14 @@ final class Exchange implements RequestForwarder.Listener {
     }
 
     private void dispatchAgain() {
-        role = currentRole();
+        role = policy.reachable(role.info());
         dispatch(loop.nowNanos());
         flushRequest();
     }
 
     @Override
     public void connected() {
-        if (!access.reaches(forwarder.upstream().listed(), shared.table)) {
+        if (!routed.access().reaches(forwarder.upstream().listed(), shared.table)) {
             forwarder.tryAnother();
             return;
         }
@@ -354,9 +330,7 @@ final class Exchange implements RequestForwarder.Listener {
         if (wait != null) {
             wait.answered();
         }
-        if (scopesCookies) {
-            ScopedCookies.mark(head.headers(), role.info().deployment());
-        }
+        policy.scopeAnswerCookies(head.headers());
         if (!interim) {
             amend(head);
         }
@@ -406,12 +380,12 @@ final class Exchange implements RequestForwarder.Listener {
         askForBodyIfDue(nowNanos);
         if (reviewedTable != shared.table) {
             reviewedTable = shared.table;
-            role = currentRole();
+            role = policy.reachable(role.info());
             // A WebSocket can be older than its role's rule.
             accounting.countIn(role.demand(), nowNanos);
         }
         boolean mayLast = state == State.WAITING || answer.stream();
-        if (mayLast && !mayReach(role)) {
+        if (mayLast && !policy.mayReach(role)) {
             expel(Pages.WRONG_NETWORK);
         } else if (mayLast && policy.isInMaintenance(role)) {
             turnAway();
@@ -429,7 +403,8 @@ final class Exchange implements RequestForwarder.Listener {
 
     private void reviewAttempt(Upstream upstream, long silentNanos, long nowNanos) {
         if (isReconnectable()) {
-            if (upstream.withdrawnFor(loop.times.streamGraceNanos(), nowNanos) || silentNanos >= limits.streamSilenceNanos()
+            long graceNanos = loop.times.streamGraceNanos();
+            if (AttemptTimeout.ofStream(limits, upstream, graceNanos, silentNanos, nowNanos) != AttemptTimeout.NONE
                     || !hasPassed(role.signIn())) {
                 endStream();
             }
@@ -437,21 +412,19 @@ final class Exchange implements RequestForwarder.Listener {
                 && (state == State.CONNECTING || !role.ready().isEmpty())) {
             forwarder.tryAnother();
         } else if (state == State.SENT && call != null && upstream.listed().protocol().isHttp2()) {
-            reviewCall(upstream, silentNanos, nowNanos);
-        } else if (state == State.SENT && silentNanos >= limits.silenceNanos()) {
+            reviewCall(AttemptTimeout.ofCall(limits, upstream, silentNanos, nowNanos), nowNanos);
+        } else if (state == State.SENT && AttemptTimeout.ofRequest(limits, silentNanos) == AttemptTimeout.SILENT) {
             boolean awaitsBody = !client.requestComplete() && backlogBytes() == 0 && !expectation.isOpen();
             fail(awaitsBody || client.backlogBytes() > 0 ? Pages.CLIENT_TOO_SLOW : timedOut());
         }
     }
 
-    /** A quiet stream looks like a slow unary call, so both have the same timeouts. */
-    private void reviewCall(Upstream upstream, long silentNanos, long nowNanos) {
-        if (upstream.withdrawnFor(TimeUnit.MILLISECONDS.toNanos(upstream.listed().stopTimeoutMillis()), nowNanos)
-                || upstream.lostFor(limits.silenceNanos(), nowNanos)) {
+    private void reviewCall(AttemptTimeout timeout, long nowNanos) {
+        if (timeout == AttemptTimeout.WITHDRAWN) {
             if (call.stop(nowNanos)) {
                 endCall(GrpcStatus.UNAVAILABLE, GrpcCall.NOT_READY);
             }
-        } else if (silentNanos >= limits.streamSilenceNanos()) {
+        } else if (timeout == AttemptTimeout.SILENT) {
             endCall(GrpcStatus.UNAVAILABLE, "The call has been silent for too long.");
         } else if (call.isStream() && !hasPassed(role.signIn())) {
             endCall(GrpcStatus.UNAVAILABLE, "The sign-in has changed.");

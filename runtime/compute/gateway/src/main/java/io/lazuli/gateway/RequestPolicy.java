@@ -1,10 +1,15 @@
 package io.lazuli.gateway;
 
 import io.lazuli.gateway.http.Page;
+import io.lazuli.gateway.http.RequestTarget;
+import io.lazuli.gateway.http.ScopedCookies;
 import io.lazuli.gateway.policy.CanonicalHost;
+import io.lazuli.gateway.routing.Access;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.gateway.routing.TrafficSplit;
+import io.lazuli.gateway.signin.GuardedRequest;
+import io.lazuli.gateway.signin.Origins;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.net.listen.AddressShares;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -14,7 +19,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** Applies a role's gateway policy and traffic state to one request. Those of the live role hold on both sides. */
+/** Applies a role's exposure, gateway policy and traffic state to one request. Those of the live role hold on both sides. */
 final class RequestPolicy {
 
     /** They describe the role's content, and would break a page of the gateway or have it cached. */
@@ -25,6 +30,7 @@ final class RequestPolicy {
     private final WebRoleInfo role;
     /** Null unless the staged version has a share of such requests. */
     private final TrafficSplit split;
+    private final boolean scopesCookies;
 
     RequestPolicy(SharedState shared, RoutedRequest request) {
         this.shared = shared;
@@ -32,6 +38,39 @@ final class RequestPolicy {
         role = request.match().role().info();
         split = role.traffic().stagedPercent() == 0 || role.entities() || !isVisit() ? null
                 : new TrafficSplit(role.deployment(), request.head().headers(), request.https(), ThreadLocalRandom.current());
+        Access access = request.access();
+        scopesCookies = access.byTunnel() ? !shared.table.isTunnelHostOf(role, request.head().target().host())
+                : !request.match().strippedPrefix().isEmpty() && role.exposure().hasOwnNetwork() && access.project().isEmpty();
+    }
+
+    boolean mayReach(ServedRole current) {
+        return request.access().reaches(current.info().exposure(), shared.table);
+    }
+
+    /** Returns the role as it is now, with the instances that the sender reaches. */
+    ServedRole reachable(WebRoleInfo info) {
+        RouteTable table = shared.table;
+        return request.access().narrow(table.role(info), table);
+    }
+
+    /** Returns the request as the sign-in sees it. */
+    GuardedRequest guarded() {
+        RequestTarget target = request.head().target();
+        Origins.Origin origin = request.access().byPrivateName() ? shared.origins.ofPrivateName(target)
+                : shared.origins.of(target, shared.table, request.https(), request.local());
+        return new GuardedRequest(request.head(), request.match(), origin);
+    }
+
+    void scopeRequestCookies() {
+        if (scopesCookies) {
+            ScopedCookies.keepOwn(request.head().headers(), role.deployment());
+        }
+    }
+
+    void scopeAnswerCookies(HttpHeaders answer) {
+        if (scopesCookies) {
+            ScopedCookies.mark(answer, role.deployment());
+        }
     }
 
     private boolean isVisit() {
@@ -66,10 +105,7 @@ final class RequestPolicy {
 
     /** Follows a 404 of a static site on this side. Returns whether the next attempt goes to the other. */
     boolean turnFrom(WebRoleInfo side) {
-        RouteTable table = shared.table;
-        return split != null && split.turnTo(
-                request.access().narrow(table.role(side.staged() ? role : role.asStaged()), table),
-                request.head().target().path());
+        return split != null && split.turnTo(reachable(side.staged() ? role : role.asStaged()), request.head().target().path());
     }
 
     /** Must come before whatever keeps the answer out of shared caches. */
