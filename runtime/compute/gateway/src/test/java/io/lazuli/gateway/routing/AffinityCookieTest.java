@@ -37,7 +37,8 @@ class AffinityCookieTest {
     }
 
     private static Upstream chosen(ServedRole role, String cookie) {
-        return new Affinity(role.cookieName(), new DefaultHttpHeaders().add("Cookie", cookie), false, () -> 0).choose(role, List.of());
+        return new Affinity(role.cookieName(), new DefaultHttpHeaders().add("Cookie", cookie), false, () -> 0)
+                .choose(role, List.of());
     }
 
     @Test
