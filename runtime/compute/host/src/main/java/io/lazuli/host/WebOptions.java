@@ -26,6 +26,7 @@ public record WebOptions(
     public WebOptions {
         // Older nodes send none.
         protocol = protocol == null ? HttpProtocol.HTTP1 : protocol;
+        healthService = healthService == null ? "" : healthService;
         policy = policy == null ? GatewayPolicy.NONE : policy;
     }
 

@@ -40,7 +40,7 @@ public record WebRoleInfo(
         exposure = Exposure.orShared(exposure);
         // Older nodes send none.
         policy = policy == null ? GatewayPolicy.NONE : policy;
-        traffic = traffic == null ? TrafficState.LIVE : traffic;
+        traffic = TrafficState.orLive(traffic);
     }
 
     public WebRoleInfo(String deployment, String role, List<Route> routes, String problem) {

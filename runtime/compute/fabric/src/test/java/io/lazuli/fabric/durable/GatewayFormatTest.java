@@ -14,6 +14,12 @@ import org.junit.jupiter.api.Test;
 
 class GatewayFormatTest {
 
+    /** Otherwise the next update would restart its instances, and its stored form would change. */
+    @Test
+    void aRoleThatAnOlderNodeSendsHasTheDefaults() {
+        assertEquals(WebOptions.NONE, new WebOptions(0, 0, "", false, false, "", false, "", "", null, null, null));
+    }
+
     @Test
     void onlyARoleWithGatewayKeysStoresThem() {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
