@@ -5,8 +5,8 @@ import io.lazuli.api.fabric.TrafficApi;
 import io.lazuli.api.fabric.TrafficApi.Traffic;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.Reply;
-import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
+import io.lazuli.cli.command.ServiceCall;
 import io.lazuli.cli.terminal.NumberOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -16,7 +16,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** {@code lazuli maintenance}. */
 @Command(name = "maintenance", description = "Turns the maintenance page of a deployment on or off. Its roles keep running.")
-public final class MaintenanceCommand extends CloudCommand {
+public final class MaintenanceCommand extends ServiceCall {
 
     @Parameters(index = "0", paramLabel = "NAME", description = "The deployment.")
     private String name;
@@ -30,8 +30,9 @@ public final class MaintenanceCommand extends CloudCommand {
             description = GatewayWatch.TIMEOUT_HELP)
     private int timeoutSeconds = GatewayWatch.TIMEOUT_SECONDS;
 
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
+    public MaintenanceCommand() {
+        super("maintenance pages");
+    }
 
     static final class OnOrOff implements ITypeConverter<String> {
         @Override
@@ -44,13 +45,12 @@ public final class MaintenanceCommand extends CloudCommand {
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         AdminClient admin = admin();
         Reply<Traffic> reply = wanted == null ? admin.ask(TrafficApi.SHOW, new OfDeployment(name))
                 : change(admin, wanted.equals("on"));
         TrafficText.warnings(reply.value().gateways()).forEach(console()::note);
         print(reply, json, traffic -> TrafficText.maintenance(name, traffic.maintenance()));
-        return 0;
     }
 
     private Reply<Traffic> change(AdminClient admin, boolean on) {

@@ -6,7 +6,7 @@ import io.lazuli.api.fabric.TrafficApi;
 import io.lazuli.api.fabric.TrafficApi.Traffic;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.Reply;
-import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.command.ServiceCall;
 import io.lazuli.cli.terminal.NumberOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -16,7 +16,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** {@code lazuli traffic}. */
 @Command(name = "traffic", description = "Gives the staged version a share of the visitors, or compares it with the live one.")
-public final class TrafficCommand extends CloudCommand {
+public final class TrafficCommand extends ServiceCall {
 
     @Parameters(index = "0", paramLabel = "NAME", description = "The deployment.")
     private String name;
@@ -29,8 +29,9 @@ public final class TrafficCommand extends CloudCommand {
             description = GatewayWatch.TIMEOUT_HELP)
     private int timeoutSeconds = GatewayWatch.TIMEOUT_SECONDS;
 
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
+    public TrafficCommand() {
+        super("shares of the traffic");
+    }
 
     static final class Percent implements ITypeConverter<Integer> {
         @Override
@@ -43,7 +44,7 @@ public final class TrafficCommand extends CloudCommand {
     }
 
     @Override
-    public Integer call() {
+    protected void run() {
         AdminClient admin = admin();
         Reply<Traffic> reply = stagedPercent == null ? admin.ask(TrafficApi.SHOW, new OfDeployment(name)) : change(admin);
         TrafficText.warnings(reply.value().gateways()).forEach(console()::note);
@@ -53,7 +54,6 @@ public final class TrafficCommand extends CloudCommand {
                     + name + " --staged' shows why");
         }
         print(reply, json, traffic -> TrafficText.comparison(name, traffic));
-        return 0;
     }
 
     private Reply<Traffic> change(AdminClient admin) {
