@@ -77,6 +77,16 @@ class SourceFolderTest {
     }
 
     @Test
+    void onlyTheNamedAndTheUsualPagesStayBesideAnImage() throws Exception {
+        try (SourceFolder folder = open(Folders.write(
+                temp, "app.py=", "pages/oops.html=", "pages/other.html=", "maintenance.html->art/soon.html", "art/soon.html="))) {
+            Tree pages = folder.pages("roles.web { error-page = ./pages/oops.html, maintenance-page = ../outside.html }");
+            assertEquals(Set.of("maintenance.html", "pages/oops.html"),
+                    files(new SourceFolder.Selected(pages, Optional.empty(), List.of())));
+        }
+    }
+
+    @Test
     @Needs(Prerequisite.GIT)
     void aRepositoryGivesItsPatternsItsTrackedFilesAndItsCommit() throws Exception {
         Path top = Folders.write(temp, ".gitignore=/app/dist\n*.log\ntmp", "app/a=", "app/dist/kept=", "app/dist/b=", "app/own=",

@@ -18,6 +18,7 @@ import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.fabric.deployment.WebRoles;
 import io.lazuli.fabric.durable.FabricDurableSerializer;
+import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.TrafficState;
 import io.lazuli.host.WebRoleInfo;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What gateways are told about maintenance and the staged share through the life of a deployment. */
+/** What gateways are told about policies, maintenance and the staged share through the life of a deployment. */
 class TrafficStateTest {
 
     private static final TrafficState CLOSED = new TrafficState(true, 0);
@@ -103,10 +104,34 @@ class TrafficStateTest {
     }
 
     @Test
+    void aPolicyHoldsWhenItsUpdateEndsAndRestartsNoLiveInstance() {
+        deploy(WEB);
+        start(Cause.DEPLOY, WEB);
+        finish();
+        List<InstanceSpec> before = instances();
+        start(Cause.SET, ruledRole("web", 2, "kind = web, compression = on"));
+        assertEquals(before, instances());
+        assertEquals(List.of(false), compressions());
+        finish();
+        assertEquals(before, instances());
+        stage(WEB);
+        assertTrue(instances().containsAll(before));
+        assertEquals(List.of(true, false), compressions());
+    }
+
+    @Test
     void theStoredFormStaysReadable() {
         assertEquals(new DeploymentEvent.TrafficChanged(new TrafficState(true, 10), 5), serializer.fromBinary(
                 "{\"atMillis\":5,\"maintenance\":true,\"stagedPercent\":10}".getBytes(StandardCharsets.UTF_8),
                 "traffic-changed/1"));
+    }
+
+    private List<InstanceSpec> instances() {
+        return state.desiredCopies().stream().map(DesiredCopy::spec).toList();
+    }
+
+    private List<Boolean> compressions() {
+        return WebRoles.served(state).stream().map(role -> role.policy().compression()).toList();
     }
 
     private DeploymentRequest share(int percent) {

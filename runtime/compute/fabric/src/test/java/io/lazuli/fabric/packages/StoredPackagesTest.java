@@ -271,6 +271,15 @@ class StoredPackagesTest {
         assertTrue(await(packages.keep(store(FormatLevel.IDENTITIES, jar))));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"compression = off", "response-headers.Server = shop", "routes = [\"*.example.org\"]"})
+    void aPackageWithGatewayKeysWaitsUntilEveryNodeCanReadIt(String key) throws Exception {
+        Path jar = jar("roles.web { kind = web, command = [serve], " + key + " }", 0);
+        String refusal = failureOf(packages(storage, directory, FormatLevel.GATEWAY - 1).store(jar)).getMessage();
+        assertTrue(refusal.contains("(format level 28)"), refusal);
+        assertTrue(await(packages.keep(store(FormatLevel.GATEWAY, jar))));
+    }
+
     @Test
     void aPackageThatNamesHoldOnExceptionWaitsUntilEveryNodeCanReadIt() throws Exception {
         Path jar = jar("roles.flow { kind = workflow, hold-on-exception = false }", 0, IdleFlow.class);
