@@ -288,6 +288,22 @@ class RelayLinkTest extends GatewayFixture {
     }
 
     @Test
+    void aCallOutlivesLinksThatWereBusyWhenTheRelaysTrustChanged() throws Exception {
+        startRelay(true);
+        List<Channel> outdated = List.of(dial(first.ready()).orElseThrow(), dial(first.ready()).orElseThrow());
+        relayTls.revoke(List.of("01"));
+        Channel current = dial(first.ready()).orElseThrow();
+        tap.holdNew();
+        CompletableFuture<Optional<Channel>> call = beginDial(first.ready());
+        for (Channel busy : outdated) {
+            talk(busy);
+            busy.parent().closeFuture().sync();
+        }
+        talk(current);
+        assertEquals(Optional.of(current.parent()), await(call).map(Channel::parent));
+    }
+
+    @Test
     void aStoppedRelayFinishesItsConnectionsAndKeepsNoLink() throws Exception {
         PortRelay relay = startRelay(true);
         Channel busy = dial(first.ready()).orElseThrow();
@@ -396,13 +412,17 @@ class RelayLinkTest extends GatewayFixture {
     }
 
     private Optional<Channel> dial(WebInstance instance) throws Exception {
+        return await(beginDial(instance));
+    }
+
+    private CompletableFuture<Optional<Channel>> beginDial(WebInstance instance) {
         AtomicReference<Channel> made = new AtomicReference<>();
         CompletableFuture<Optional<Channel>> ended = new CompletableFuture<>();
         loop.execute(() -> dialer().connect(instance, instance.port(), channel -> {
             made.set(channel);
             channel.pipeline().addLast(new Recorder());
         }, () -> ended.complete(Optional.ofNullable(made.get()).filter(Channel::isActive))));
-        return await(ended);
+        return ended;
     }
 
     /** The first instance speaks first, gets a reply, and closes. */

@@ -49,7 +49,6 @@ public final class LinkPool {
         private final LinkTarget target;
         private final Consumer<Channel> attach;
         private final Promise<Outcome> outcome;
-        private boolean repeated;
 
         private Call(LinkTarget target, Consumer<Channel> attach, Promise<Outcome> outcome) {
             this.target = target;
@@ -210,12 +209,9 @@ public final class LinkPool {
         dispatch();
     }
 
-    /** The failure of a kept link tells nothing about the server. */
+    /** The failure of a kept link tells nothing about the server. Links that are busy now may fail the call again. */
     private void repeat(Call call) {
-        if (call.repeated || call.outcome.isDone()) {
-            call.end(Outcome.FAILED);
-        } else {
-            call.repeated = true;
+        if (!call.outcome.isDone()) {
             waiting.addFirst(call);
         }
     }
