@@ -7,8 +7,10 @@ import io.lazuli.gateway.routing.Access;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.WebRoleInfo;
+import io.lazuli.net.listen.ClientAcceptor;
 import io.lazuli.net.listen.TlsChannels;
 import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -54,12 +56,25 @@ final class RequestRouter {
                 : loop.shared.pages.ofPlainRequest(request, requiresTls && !https, match);
         if (own.isPresent() || match == null) {
             client.answer(own.orElseGet(
-                    () -> access.byPrivateName() ? Pages.NO_PRIVATE_ROLE : loop.shared.pages.unrouted(request, table)));
+                    () -> access.byPrivateName() ? Pages.NO_PRIVATE_ROLE : unrouted(client, request, table)));
             return null;
         }
         forwarded.addTo(request, secure, match.strippedPrefix(), requestId);
         return new Exchange(loop, client,
                 new RoutedRequest(request, requestId, match, access, https, forwarded.isLocal(), isInternal(match, access)));
+    }
+
+    /**
+     * A browser uses one HTTP/2 connection for all names of its certificate and address, also for those that a balancer leads
+     * elsewhere by SNI. After 421 it connects anew (RFC 9113, 9.1.1).
+     */
+    private Page unrouted(Downstream client, RequestHead request, RouteTable table) {
+        Page page = loop.shared.pages.unrouted(request, table);
+        String host = request.target().host();
+        boolean misdirected = page.status().equals(HttpResponseStatus.NOT_FOUND) && client instanceof ClientStream
+                && !client.isGrpc() && table.namesGateway(host)
+                && ClientAcceptor.serverNameOf(channel).filter(name -> !name.equals(host)).isPresent();
+        return misdirected ? Page.error(HttpResponseStatus.MISDIRECTED_REQUEST, "No web role has the host " + host) : page;
     }
 
     /** Anybody can use a role's path below {@code /.lazuli/roles}, so the sender's network decides. */

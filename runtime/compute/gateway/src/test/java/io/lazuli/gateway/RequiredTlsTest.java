@@ -62,6 +62,18 @@ class RequiredTlsTest extends GatewayFixture {
     }
 
     @OverProtocols
+    void aBrowserThatReusesItsConnectionForAForeignHostIsToldToConnectAnew() throws Exception {
+        start("");
+        Wire client = clientOn(way.connectByName("Other.localhost", protocols.http1Client() ? "http/1.1" : "h2"));
+        client.send("GET / HTTP/1.1\nHost: console.localhost\n\n").expect(protocols.http1Client() ? 404 : 421);
+        client.send("GET / HTTP/1.1\nHost: other.localhost\n\n").expect(404);
+        client.send("GET /ready HTTP/1.1\nHost: console.localhost\n\n").expect(200);
+        client.request("GET /");
+        first.asked().ok("");
+        client.expect(200);
+    }
+
+    @OverProtocols
     void onlyATrustedProxyCanSayThatARequestHasComeByHttps() throws Exception {
         start("trusted-proxies = [127.0.0.2]");
         String request = "GET / HTTP/1.1\nHost: shop.localhost\nX-Forwarded-Proto: https\n\n";

@@ -28,6 +28,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
@@ -79,10 +81,19 @@ final class SecureWay {
         return socket;
     }
 
+    Socket connectByName(String name, String protocol) throws IOException {
+        return connect(fixture.port, List.of(new SNIHostName(name)), protocol);
+    }
+
     SSLSocket connect(int port, String... protocols) throws IOException {
+        return connect(port, List.of(), protocols);
+    }
+
+    private SSLSocket connect(int port, List<SNIServerName> names, String... protocols) throws IOException {
         SSLSocket socket = (SSLSocket) KeyStores.context(Optional.empty(), KeyStores.trusting(ca.authorities()))
                 .getSocketFactory().createSocket(LOOPBACK, port);
         SSLParameters parameters = socket.getSSLParameters();
+        parameters.setServerNames(names);
         parameters.setApplicationProtocols(protocols);
         socket.setSSLParameters(parameters);
         socket.startHandshake();

@@ -32,6 +32,7 @@ public final class ClientAcceptor implements Acceptor {
     private static final AttributeKey<RequestPace> PACE = AttributeKey.valueOf(RequestPace.class, "pace");
 
     private static final AttributeKey<Place> PLACE = AttributeKey.valueOf(Place.class, "place");
+    private static final AttributeKey<String> SERVER_NAME = AttributeKey.valueOf(ClientAcceptor.class, "serverName");
 
     /** The place of one connection among those of its port. For the connection's event loop only. */
     public final class Place {
@@ -178,6 +179,11 @@ public final class ClientAcceptor implements Acceptor {
         return channel.attr(PLACE).get();
     }
 
+    /** What the client has asked for in its handshake (SNI), in lower case. */
+    public static Optional<String> serverNameOf(Channel channel) {
+        return Optional.ofNullable(channel.attr(SERVER_NAME).get());
+    }
+
     /**
      * Begins to measure the requests of a connection that an acceptor has admitted. Does nothing for other connections.
      *
@@ -290,6 +296,7 @@ public final class ClientAcceptor implements Acceptor {
         @Override
         protected void replaceHandler(ChannelHandlerContext context, String name, SslContext chosen) throws Exception {
             if (context.channel().isActive()) {
+                context.channel().attr(SERVER_NAME).set(name);
                 super.replaceHandler(context, name, chosen);
                 context.channel().config().setAutoRead(true);
             }
