@@ -52,6 +52,16 @@ class AdminApiTest extends AdminTest {
     }
 
     @Test
+    void theLastParameterOfALongQueryIsReadOrTheRequestIsRefused() throws Exception {
+        for (String parameter : new String[] {"a&", "a;"}) {
+            String longest = "/accounts?" + parameter.repeat(1_023);
+            assertEquals(200, call("GET", longest + "project=default").statusCode());
+            assertEquals(400, call("GET", longest + "project=No!").statusCode());
+            assertEquals(400, call("GET", longest + parameter + "project=default").statusCode());
+        }
+    }
+
+    @Test
     void everyRouteOfTheServerHasAPermission() {
         assertFalse(api.router().routes().isEmpty());
         for (Route route : api.router().routes()) {

@@ -18,7 +18,8 @@ public final class Query {
     /** @throws ApiException 400 if the query is malformed, or has too many parameters */
     public static List<String> values(RoutingContext context, String name) {
         String query = context.request().query();
-        if (query != null && query.length() > MAX_PARAMETERS && query.chars().filter(c -> c == '&').count() >= MAX_PARAMETERS) {
+        if (query != null && query.length() > MAX_PARAMETERS
+                && query.chars().filter(c -> c == '&' || c == ';').count() >= MAX_PARAMETERS) {
             throw ApiException.invalid("a request has at most " + MAX_PARAMETERS
                     + " parameters; put long lists of routes or settings into service.conf");
         }
