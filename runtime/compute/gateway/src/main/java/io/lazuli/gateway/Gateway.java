@@ -209,14 +209,18 @@ public final class Gateway implements AutoCloseable {
         shared.holdLimiter.keepOnly(shared.table.holding().stream().map(ServedRole::demand).collect(Collectors.toSet()));
         shared.portLimiter.keepOnly(port -> shared.table.find(port.deployment(), port.role()).isPresent());
         loops.values().forEach(ProxyLoop::reviewSoon);
-        shared.settings.relays().ifPresent(relays -> warmUpLinks(instances));
+        shared.settings.relays().ifPresent(relays -> warmUpLinks(relays, instances));
     }
 
     private boolean isRelayed(WebInstance instance) {
         return shared.settings.relays().filter(relays -> !relays.own().equals(instance.host())).isPresent();
     }
 
-    private void warmUpLinks(List<WebInstance> instances) {
+    private void warmUpLinks(GatewaySettings.Relays relays, List<WebInstance> instances) {
+        if (!instances.isEmpty()) {
+            // This node's relay has the same engines. It would otherwise load them while a caller waits.
+            relays.tls().linkEngines();
+        }
         Set<String> addresses = instances.stream().filter(instance -> instance.port() > 0 && instance.exposure().isRouted())
                 .filter(this::isRelayed).map(WebInstance::host).collect(Collectors.toSet());
         loops.values().forEach(loop -> loop.execute(() -> loop.dialer.warmUp(addresses)));
