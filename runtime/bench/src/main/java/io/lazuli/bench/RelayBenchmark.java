@@ -53,12 +53,16 @@ public final class RelayBenchmark implements Callable<Integer> {
     @Option(names = "--rounds", defaultValue = "3", description = "Of PAUSES. The median counts.")
     private int roundCount;
 
-    @Option(names = "--warm-up-seconds", defaultValue = "120", description = "Of both clouds of PAUSES together.")
+    @Option(names = "--warm-up-seconds", defaultValue = "108", description = "Of both clouds of PAUSES together.")
     private int warmUpSeconds;
 
     @Option(names = "--starts", defaultValue = "2",
             description = "Of each distribution in FIRST. The best counts, because the client is new in the first too.")
     private int starts;
+
+    @Option(names = "--instance-warm-up-seconds", defaultValue = "15",
+            description = "Before FIRST, through the gateway of the instance's own node. With 0 the instance is new too.")
+    private int instanceWarmUpSeconds;
 
     @Option(names = "--port-offset", defaultValue = "5000", description = "Of the clouds.")
     private int portOffset;
@@ -107,6 +111,9 @@ public final class RelayBenchmark implements Callable<Integer> {
         for (int start = 0; start < starts; start++) {
             for (Path side : Stream.concat(Stream.of(distribution), beside.stream()).toList()) {
                 LaunchedCloud cloud = start(side, portOffset, TLS);
+                List<URI> own = new ArrayList<>(cloud.gateways("site", "/"));
+                own.removeAll(remoteGateways(cloud));
+                run(cloud, own, FIRST_CONNECTIONS, Duration.ofSeconds(instanceWarmUpSeconds));
                 ClosedLoop.Result result = run(cloud, remoteGateways(cloud).subList(0, 1), FIRST_CONNECTIONS, FIRST_SECONDS);
                 cloud.kill();
                 System.err.println(side + ": " + result);
