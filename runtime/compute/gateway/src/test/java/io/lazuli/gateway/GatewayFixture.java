@@ -79,7 +79,8 @@ abstract class GatewayFixture {
         }
 
         Wire accept() throws IOException {
-            return closedLater(protocols.http1Instance() ? new Wire(server.accept()) : TranslatedWire.ofInstance(server.accept()));
+            Socket socket = server.accept();
+            return closedLater(protocols.http1Instance() ? new Wire(socket) : TranslatedWire.ofInstance(socket));
         }
 
         /** A new connection whose first head has been read. */

@@ -95,6 +95,8 @@ final class SecureWay {
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setServerNames(names);
         parameters.setApplicationProtocols(protocols);
+        // Tests run without the optimizing compiler, and the JDK's AES-GCM is very slow then.
+        parameters.setCipherSuites(new String[] {"TLS_CHACHA20_POLY1305_SHA256"});
         socket.setSSLParameters(parameters);
         socket.startHandshake();
         return socket;
