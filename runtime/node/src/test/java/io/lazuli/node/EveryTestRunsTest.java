@@ -50,7 +50,7 @@ class EveryTestRunsTest {
     private static final Pattern OTHER_TAG = Pattern.compile("^\\s*@Tags?\\((?!Area\\.|\"long\")", Pattern.MULTILINE);
     private static final Pattern UNFIXED_SEED = Pattern.compile(
             "(?i:seed) = .*(System\\.(nanoTime|currentTimeMillis)|Random\\(\\)|Random\\.current)|Random\\(System\\.");
-    private static final Pattern ABSTRACT = Pattern.compile("^(public )?(abstract class|interface) ", Pattern.MULTILINE);
+    private static final Pattern ABSTRACT = Pattern.compile("^(public )?(abstract class|@?interface) ", Pattern.MULTILINE);
     private static final Pattern LEAVES_OUT =
             Pattern.compile("<(exclude>[^<]*(Test|IT)\\b|skipTests>|skipITs>|excludesFile>|excludedGroups>)");
 
