@@ -10,19 +10,16 @@ import io.lazuli.gateway.routing.Attempts;
 import io.lazuli.host.HttpProtocol;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.WebInstance;
-import io.lazuli.testsupport.Area;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients of HTTP/1 before instances that the test plays frame by frame. */
-@Tag(Area.GATEWAY)
 class Http2InstanceTest extends GatewayFixture {
 
     @Override
