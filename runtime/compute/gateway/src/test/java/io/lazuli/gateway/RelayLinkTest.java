@@ -1,7 +1,9 @@
 package io.lazuli.gateway;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,6 +25,7 @@ import io.lazuli.net.tls.NetLimits;
 import io.lazuli.net.tls.NodeCredentials;
 import io.lazuli.net.tls.NodeTls;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.TestSeed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -42,9 +45,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -109,12 +114,12 @@ class RelayLinkTest extends GatewayFixture {
     }
 
     @Test
-    void aSecondBurstCostsNoHandshake() throws Exception {
+    void burstsShareOneLink() throws Exception {
         startRelay(true);
         start("");
-        burst(3 * LinkPool.MAX_HANDSHAKES);
-        burst(3 * LinkPool.MAX_HANDSHAKES);
-        assertEquals(3 * LinkPool.MAX_HANDSHAKES, tap.handshakes());
+        burst(24);
+        burst(24);
+        assertEquals(1, tap.handshakes());
     }
 
     @Test
@@ -125,7 +130,7 @@ class RelayLinkTest extends GatewayFixture {
         tap.forget();
         // The clock stands still, so a failed attempt would never be repeated.
         post();
-        assertEquals(4, tap.handshakes());
+        assertEquals(2, tap.handshakes());
     }
 
     @Test
@@ -192,10 +197,8 @@ class RelayLinkTest extends GatewayFixture {
         startRelay(true);
         WebInstance listed = instance(0, reservePort(), InstanceState.READY);
         sandboxes.serve(listed.port(), listed.port(), first.ready().port());
-        WebInstance sandboxed = new WebInstance(listed.key(), listed.host(), listed.port(), listed.state(), "", 0,
-                false, false, false, false, listed.signIn(), PrivatePortTest.TCP);
-        talk(dial(sandboxed).orElseThrow());
-        talk(dial(sandboxed).orElseThrow());
+        talk(dial(sandboxed(listed)).orElseThrow());
+        talk(dial(sandboxed(listed)).orElseThrow());
         assertEquals(1, tap.handshakes());
     }
 
@@ -260,7 +263,7 @@ class RelayLinkTest extends GatewayFixture {
 
     @ParameterizedTest
     @CsvSource({"true,true", "true,false", "false,true", "false,false"})
-    void aRefusedPeerLosesBusyAndIdleLinks(boolean byRelay, boolean revoked) throws Exception {
+    void aRefusedPeerLosesItsLink(boolean byRelay, boolean revoked) throws Exception {
         startRelay(true);
         Channel busy = dial(first.ready()).orElseThrow();
         first.accept();
@@ -271,7 +274,7 @@ class RelayLinkTest extends GatewayFixture {
         } else {
             judge.allowOnly(Set.of("another key"));
         }
-        tap.ended.acquire(2);
+        tap.ended.acquire();
         busy.closeFuture().sync();
         assertEquals("cut", heard.take());
         assertEquals(Optional.empty(), dial(first.ready()));
@@ -287,20 +290,54 @@ class RelayLinkTest extends GatewayFixture {
         assertEquals(2, tap.handshakes());
     }
 
-    @Test
-    void aCallOutlivesLinksThatWereBusyWhenTheRelaysTrustChanged() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLinkWithOutdatedTrustFinishesItsConnectionsAndTakesNoMore(boolean atRelay) throws Exception {
         startRelay(true);
         List<Channel> outdated = List.of(dial(first.ready()).orElseThrow(), dial(first.ready()).orElseThrow());
-        relayTls.revoke(List.of("01"));
+        (atRelay ? relayTls : gatewayTls).revoke(List.of("01"));
         Channel current = dial(first.ready()).orElseThrow();
-        tap.holdNew();
-        CompletableFuture<Optional<Channel>> call = beginDial(first.ready());
         for (Channel busy : outdated) {
             talk(busy);
-            busy.parent().closeFuture().sync();
         }
+        outdated.getFirst().parent().closeFuture().sync();
         talk(current);
-        assertEquals(Optional.of(current.parent()), await(call).map(Channel::parent));
+        assertEquals(2, tap.handshakes());
+    }
+
+    @Test
+    void largeTransfersPassBothWaysBesideAPausedSibling() throws Exception {
+        startRelay(true);
+        Random random = new Random(TestSeed.get());
+        Channel paused = dial(first.ready()).orElseThrow();
+        loop.submit(() -> paused.config().setAutoRead(false)).sync();
+        FutureTask<?> late = echo(paused, random);
+        List<FutureTask<?>> siblings = new ArrayList<>();
+        while (siblings.size() < 4) {
+            siblings.add(echo(dial(first.ready()).orElseThrow(), random));
+        }
+        for (FutureTask<?> sibling : siblings) {
+            sibling.get();
+        }
+        assertFalse(late.isDone());
+        loop.execute(() -> paused.config().setAutoRead(true));
+        late.get();
+        assertEquals(1, tap.handshakes());
+    }
+
+    @Test
+    void aServerThatNeverAcceptsCostsNeitherSiblingsNorTheLink() throws Exception {
+        HostPort bound = new HostPort(LOOPBACK, reservePort());
+        await(new PortRelay("instances", loops, relayTls, bound, asked -> true, (on, name, listed, asked) -> on.newPromise())
+                .listen());
+        tap.relayPort = bound.port();
+        // This loads TLS, for which the short timeout has no room.
+        talk(dial(first.ready()).orElseThrow());
+        dialer = newDialer("connect-timeout = 2s");
+        Channel sibling = dial(first.ready()).orElseThrow();
+        assertEquals(Optional.empty(), dial(sandboxed(second.ready())));
+        talk(sibling);
+        assertEquals(sibling.parent(), dial(first.ready()).orElseThrow().parent());
     }
 
     @Test
@@ -309,7 +346,8 @@ class RelayLinkTest extends GatewayFixture {
         Channel busy = dial(first.ready()).orElseThrow();
         dial(second.ready());
         await(relay.stop());
-        tap.ended.acquire();
+        startRelay(true);
+        assertNotEquals(busy.parent(), dial(first.ready()).orElseThrow().parent());
         assertTrue(busy.isActive());
         talk(busy);
         tap.ended.acquire();
@@ -329,6 +367,11 @@ class RelayLinkTest extends GatewayFixture {
             local.head();
         }
         post();
+    }
+
+    private static WebInstance sandboxed(WebInstance listed) {
+        return new WebInstance(listed.key(), listed.host(), listed.port(), listed.state(), "", 0,
+                false, false, false, false, listed.signIn(), PrivatePortTest.TCP);
     }
 
     private static Identity identity(Issuer.Founded authority, String host) {
@@ -385,7 +428,7 @@ class RelayLinkTest extends GatewayFixture {
         return instance;
     }
 
-    /** Leaves so many links idle, because each answer ends with its connection. */
+    /** Leaves the link empty, because each answer ends with its connection. */
     private void burst(int requests) throws IOException {
         List<Wire> clients = new ArrayList<>();
         List<Wire> instances = new ArrayList<>();
@@ -405,24 +448,24 @@ class RelayLinkTest extends GatewayFixture {
 
     private InstanceDialer dialer() {
         if (dialer == null) {
-            dialer = new InstanceDialer(loops, loop, new SharedState(settings(""),
-                    new GatewayLocation("node-1", "cloud", LOOPBACK, 0, 0, "example.test", true), clock, Optional::empty));
+            dialer = newDialer("");
         }
         return dialer;
     }
 
-    private Optional<Channel> dial(WebInstance instance) throws Exception {
-        return await(beginDial(instance));
+    private InstanceDialer newDialer(String settings) {
+        return new InstanceDialer(loops, loop, new SharedState(settings(settings),
+                new GatewayLocation("node-1", "cloud", LOOPBACK, 0, 0, "example.test", true), clock, Optional::empty));
     }
 
-    private CompletableFuture<Optional<Channel>> beginDial(WebInstance instance) {
+    private Optional<Channel> dial(WebInstance instance) throws Exception {
         AtomicReference<Channel> made = new AtomicReference<>();
         CompletableFuture<Optional<Channel>> ended = new CompletableFuture<>();
         loop.execute(() -> dialer().connect(instance, instance.port(), channel -> {
             made.set(channel);
             channel.pipeline().addLast(new Recorder());
         }, () -> ended.complete(Optional.ofNullable(made.get()).filter(Channel::isActive))));
-        return ended;
+        return await(ended);
     }
 
     /** The first instance speaks first, gets a reply, and closes. */
@@ -433,6 +476,25 @@ class RelayLinkTest extends GatewayFixture {
             assertEquals("b", instance.read(1));
         }
         channel.closeFuture().sync();
+    }
+
+    /** The first instance sends many windows of bytes, and reads them back only then. */
+    private FutureTask<?> echo(Channel channel, Random random) throws Exception {
+        byte[] sent = new byte[random.nextInt(2 << 20, 4 << 20)];
+        random.nextBytes(sent);
+        loop.submit(() -> channel.pipeline().addFirst(new SimpleChannelInboundHandler<ByteBuf>() {
+            @Override
+            protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
+                context.writeAndFlush(bytes.retain());
+            }
+        })).sync();
+        Wire instance = first.accept();
+        FutureTask<?> compared = new FutureTask<>(() -> {
+            assertArrayEquals(sent, instance.send(sent).input().readNBytes(sent.length));
+            return null;
+        });
+        Thread.startVirtualThread(compared);
+        return compared;
     }
 
     private final class Recorder extends SimpleChannelInboundHandler<ByteBuf> {

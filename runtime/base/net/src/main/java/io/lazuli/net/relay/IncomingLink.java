@@ -2,7 +2,6 @@ package io.lazuli.net.relay;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +16,9 @@ final class IncomingLink extends Link {
     private static final long ABANDONED_NANOS = IDLE_NANOS + TimeUnit.MINUTES.toNanos(1);
 
     private final PortRelay relay;
+    private int lastId;
+    private int dials;
+    private boolean retired;
 
     IncomingLink(PortRelay relay) {
         this.relay = relay;
@@ -25,69 +27,62 @@ final class IncomingLink extends Link {
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         super.handlerAdded(context);
-        socket().closeFuture().addListener(closed -> relay.removeIdle(this));
-        send(LinkFrame.READY);
-        // The relay does not evict it yet, because its first request may be on the way.
-        awaitOpen();
+        writer().write(LinkFrame.READY, 0);
+        relay.add(this);
+        checkIdle();
     }
 
     @Override
-    void controlReceived(LinkFrame frame, ByteBuf payload) {
-        expect(frame, frame == LinkFrame.OPEN && state() == State.IDLE);
-        relay.removeIdle(this);
-        if (!isUsable() || relay.isStopped()) {
+    void controlReceived(LinkFrame frame, int id, ByteBuf payload) {
+        if (frame == LinkFrame.RETIRED) {
             abort();
-            return;
+        } else if (frame != LinkFrame.OPEN || id <= lastId) {
+            throw unexpected(frame);
+        } else if (retired || !isUsable()) {
+            retire();
+        } else {
+            open(id, LinkTarget.decode(payload));
         }
-        enter(State.OPENING);
-        LinkTarget target = LinkTarget.decode(payload);
-        Future<Channel> server = relay.reach(socket(), target);
-        server.addListener(done -> connectEnded(target, server));
     }
 
-    private void connectEnded(LinkTarget target, Future<Channel> server) {
+    private void open(int id, LinkTarget target) {
+        lastId = id;
+        dials++;
+        cancelDeadline();
+        writer().write(LinkFrame.ACCEPTED, id);
+        Future<Channel> server = relay.reach(socket(), target);
+        server.addListener(done -> connectEnded(id, target, server));
+    }
+
+    private void connectEnded(int id, LinkTarget target, Future<Channel> server) {
+        dials--;
         if (!server.isSuccess() || !server.getNow().isActive()) {
             LOG.debug("the relay does not reach {}: {}", target, String.valueOf(server.cause()));
-            send(LinkFrame.REFUSED);
-            becomeIdle();
+            writer().write(LinkFrame.REFUSED, id);
+            checkIdle();
         } else if (!socket().isActive()) {
             server.getNow().close();
         } else {
-            Channel caller = beginConnection(LinkFrame.RESET);
-            send(LinkFrame.REACHED);
-            relay.join(caller, server.getNow(), true);
+            writer().write(LinkFrame.REACHED, id);
+            relay.join(beginConnection(id, LinkFrame.RESET), server.getNow(), true);
         }
     }
 
-    /** A caller with a slow client may take long to read up to the end. */
-    @Override
-    void ending(ChannelFuture lastFrameWritten) {
-        lastFrameWritten.addListener(written -> {
-            if (state() == State.ENDING) {
-                abortAfter(ABANDONED_NANOS);
-            }
-        });
-    }
-
-    @Override
-    void becomeIdle() {
-        awaitOpen();
-        if (socket().isOpen()) {
-            relay.addIdle(this);
+    /** The caller ends the link, because only it knows when it has read everything. */
+    void retire() {
+        if (!retired) {
+            retired = true;
+            writer().write(LinkFrame.RETIRED, 0);
         }
     }
 
-    private void awaitOpen() {
-        enter(State.IDLE);
-        abortAfter(ABANDONED_NANOS);
-    }
-
-    /** For any thread. */
-    void closeIfIdle() {
-        socket().eventLoop().execute(() -> {
-            if (state() == State.IDLE) {
-                abort();
+    @Override
+    void checkIdle() {
+        if (dials + connectionCount() == 0) {
+            abortAfter(ABANDONED_NANOS);
+            if (!isUsable()) {
+                retire();
             }
-        });
+        }
     }
 }

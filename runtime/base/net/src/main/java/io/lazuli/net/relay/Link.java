@@ -5,21 +5,25 @@ import io.lazuli.net.listen.TlsChannels;
 import io.lazuli.net.tls.NodeTls;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * One end of a TLS connection between a gateway and a relay, which carries one connection to a server after the other. For each
- * of those, both ends send exactly one {@code END} or {@code RESET}, and drop the data that arrive after it. The link is idle
- * again when both have been sent. Runs on the socket's event loop.
+ * One end of a TLS connection between a gateway and a relay, which carries many connections to servers. No id is used twice, and
+ * frames for a closed connection are dropped. Runs on the socket's event loop.
  */
 abstract sealed class Link extends ChannelInboundHandlerAdapter permits IncomingLink, OutgoingLink {
 
@@ -28,34 +32,36 @@ abstract sealed class Link extends ChannelInboundHandlerAdapter permits Incoming
 
     private static final Logger LOG = LoggerFactory.getLogger(Link.class);
 
-    enum State { STARTING, IDLE, OPENING, CONNECTED, ENDING }
-
     private final LinkDecoder decoder = new LinkDecoder(this::received);
-    private State state = State.STARTING;
+    private final Map<Integer, LinkChannel> connections = new HashMap<>();
+    /** Those that have got data in the current read. */
+    private final Queue<LinkChannel> readers = new ArrayDeque<>();
     private Channel socket;
-    /** Null unless the state is {@code CONNECTED}. */
-    private LinkChannel connection;
+    private LinkWriter writer;
     private ScheduledFuture<?> deadline;
 
-    /** Handles a frame that belongs to no connection. */
-    abstract void controlReceived(LinkFrame frame, ByteBuf payload);
+    /** Handles a frame that belongs to no open connection. */
+    abstract void controlReceived(LinkFrame frame, int id, ByteBuf payload);
 
-    /** This end has closed its connection, and waits for the other. */
-    abstract void ending(ChannelFuture lastFrameWritten);
-
-    abstract void becomeIdle();
+    /** Sets the deadline if the link carries nothing. */
+    abstract void checkIdle();
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         socket = context.channel();
+        writer = new LinkWriter(socket);
     }
 
     final Channel socket() {
         return socket;
     }
 
-    final State state() {
-        return state;
+    final LinkWriter writer() {
+        return writer;
+    }
+
+    final int connectionCount() {
+        return connections.size();
     }
 
     /** Whether it may carry a new connection. */
@@ -63,12 +69,6 @@ abstract sealed class Link extends ChannelInboundHandlerAdapter permits Incoming
         return socket.isActive() && PeerAcceptor.peerOf(socket).filter(NodeTls.Peer::isCurrent).isPresent();
     }
 
-    final void enter(State next) {
-        state = next;
-        cancelDeadline();
-    }
-
-    /** Ends the link unless its state changes in time. */
     final void abortAfter(long nanos) {
         cancelDeadline();
         if (socket.isOpen()) {
@@ -76,7 +76,7 @@ abstract sealed class Link extends ChannelInboundHandlerAdapter permits Incoming
         }
     }
 
-    private void cancelDeadline() {
+    final void cancelDeadline() {
         if (deadline != null) {
             deadline.cancel(false);
             deadline = null;
@@ -87,35 +87,20 @@ abstract sealed class Link extends ChannelInboundHandlerAdapter permits Incoming
         TlsChannels.abort(socket);
     }
 
-    final void expect(LinkFrame frame, boolean allowed) {
-        if (!allowed) {
-            throw new CorruptedFrameException(frame + " has come in the state " + state);
-        }
-    }
-
-    final void write(LinkFrame frame, ByteBuf payload) {
-        socket.write(frame.header(socket.alloc(), payload.readableBytes()));
-        socket.write(payload);
-    }
-
-    final ChannelFuture send(LinkFrame frame) {
-        return socket.writeAndFlush(frame.header(socket.alloc(), 0));
+    static CorruptedFrameException unexpected(LinkFrame frame) {
+        return new CorruptedFrameException(frame + " has come out of turn");
     }
 
     /** A plain close of the result sends {@code lastFrame}. */
-    final Channel beginConnection(LinkFrame lastFrame) {
-        enter(State.CONNECTED);
-        connection = new LinkChannel(socket, this, lastFrame);
-        return socket.eventLoop().register(connection).channel();
-    }
-
-    final void connectionClosed(LinkFrame lastFrame) {
-        connection = null;
-        enter(State.ENDING);
-        if (socket.isActive()) {
-            socket.config().setAutoRead(true);
-            ending(send(lastFrame));
-        }
+    final Channel beginConnection(int id, LinkFrame lastFrame) {
+        LinkChannel connection = new LinkChannel(socket, writer, id, lastFrame);
+        connections.put(id, connection);
+        socket.eventLoop().register(connection);
+        connection.closeFuture().addListener(closed -> {
+            connections.remove(id);
+            checkIdle();
+        });
+        return connection;
     }
 
     @Override
@@ -130,49 +115,30 @@ abstract sealed class Link extends ChannelInboundHandlerAdapter permits Incoming
         }
     }
 
-    private void received(LinkFrame frame, ByteBuf payload) {
-        boolean carrying = state == State.CONNECTED || state == State.ENDING;
+    private void received(LinkFrame frame, int id, ByteBuf payload) {
+        Optional<LinkChannel> connection = Optional.ofNullable(connections.get(id));
         switch (frame) {
-            case DATA -> {
-                expect(frame, carrying);
-                if (connection != null) {
-                    connection.pipeline().fireChannelRead(payload.retain());
-                }
-            }
-            case END, RESET -> {
-                expect(frame, carrying);
-                endConnection(frame == LinkFrame.END);
-                becomeIdle();
-            }
-            case READY, OPEN, REACHED, REFUSED -> controlReceived(frame, payload);
-        }
-    }
-
-    /** The exception keeps an answer that ends with its connection from looking whole. */
-    private void endConnection(boolean regularly) {
-        LinkChannel ended = connection;
-        if (ended != null) {
-            ended.pipeline().fireChannelReadComplete();
-            if (!regularly && ended.isOpen()) {
-                ended.pipeline().fireExceptionCaught(
-                        new IOException("the connection through " + socket.remoteAddress() + " was cut"));
-            }
-            ended.closeNow();
+            case DATA -> connection.ifPresent(open -> {
+                readers.add(open);
+                open.dataReceived(payload);
+            });
+            case CREDIT -> connection.ifPresent(open -> open.creditReceived(payload.readUnsignedInt()));
+            case QUICKACK -> connection.ifPresent(open -> open.pipeline().fireUserEventTriggered(frame));
+            case END, RESET -> connection.ifPresent(open -> open.endReceived(frame));
+            case READY, OPEN, ACCEPTED, REACHED, REFUSED, RETIRED -> controlReceived(frame, id, payload);
         }
     }
 
     @Override
     public final void channelReadComplete(ChannelHandlerContext context) {
-        if (connection != null) {
-            connection.pipeline().fireChannelReadComplete();
+        while (!readers.isEmpty()) {
+            readers.remove().completeRead();
         }
     }
 
     @Override
     public final void channelWritabilityChanged(ChannelHandlerContext context) {
-        if (connection != null && socket.isWritable()) {
-            connection.resumeWriting();
-        }
+        writer.scheduleFlush();
     }
 
     @Override
@@ -185,6 +151,6 @@ abstract sealed class Link extends ChannelInboundHandlerAdapter permits Incoming
     @Override
     public final void channelInactive(ChannelHandlerContext context) {
         cancelDeadline();
-        endConnection(false);
+        List.copyOf(connections.values()).forEach(LinkChannel::linkLost);
     }
 }

@@ -1,51 +1,139 @@
 package io.lazuli.net.relay;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.AbstractChannel;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelMetadata;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.DefaultChannelConfig;
 import io.netty.channel.EventLoop;
+import java.io.IOException;
 import java.net.SocketAddress;
 
-/**
- * One connection over a {@link Link}. It reads and writes at the pace of the link's socket. Once it is closed it has no effect on
- * that socket, so a late write or pause cannot reach the next connection. Only for its event loop.
- */
+/** One connection over a {@link Link}. It never pauses the link's socket. Only for its event loop. */
 final class LinkChannel extends AbstractChannel {
 
     private static final ChannelMetadata METADATA = new ChannelMetadata(false);
+    /** A slice keeps its whole buffer while it waits for a slow receiver. Pieces below this part of it are copied. */
+    private static final int MIN_SLICE_PART = 8;
 
-    private final Link link;
+    private final LinkWriter writer;
+    private final int id;
+    private final ReceiveWindow window = new ReceiveWindow();
+    private long creditBytes = ReceiveWindow.INITIAL_BYTES;
     private boolean open = true;
+    private boolean readRequested;
+    private boolean readIncomplete;
+    private boolean writeIncomplete;
     private LinkFrame lastFrame;
+    /** Null until the other end has closed. */
+    private LinkFrame peersLastFrame;
     private final ChannelConfig config = new DefaultChannelConfig(this) {
         @Override
-        protected void autoReadCleared() {
-            if (open) {
-                parent().config().setAutoRead(false);
+        public <T> boolean setOption(ChannelOption<T> option, T value) {
+            if (option.equals(RelayedConnection.EPOLL_QUICKACK) && isConnected()) {
+                writer.write(LinkFrame.QUICKACK, id);
+                return true;
             }
+            return super.setOption(option, value);
         }
     };
 
     /** A plain close sends {@code lastFrame}. */
-    LinkChannel(Channel socket, Link link, LinkFrame lastFrame) {
+    LinkChannel(Channel socket, LinkWriter writer, int id, LinkFrame lastFrame) {
         super(socket);
-        this.link = link;
+        this.writer = writer;
+        this.id = id;
         this.lastFrame = lastFrame;
     }
 
-    void closeWith(LinkFrame frame) {
-        lastFrame = frame;
-        close();
+    private boolean isConnected() {
+        return open && peersLastFrame == null;
     }
 
-    /** Passes the handlers by, as the end of a socket does. They could delay the close. */
-    void closeNow() {
+    private boolean isReading() {
+        return open && (readRequested || config.isAutoRead());
+    }
+
+    /** {@link #completeRead} must follow. */
+    void dataReceived(ByteBuf slice) {
+        int bytes = slice.readableBytes();
+        window.arrived(bytes);
+        if (isReading() && window.isEmpty()) {
+            deliver(bytes < slice.unwrap().capacity() / MIN_SLICE_PART
+                    ? slice.alloc().ioBuffer(bytes).writeBytes(slice) : slice.retain());
+        } else {
+            window.add(slice);
+        }
+    }
+
+    private void deliver(ByteBuf bytes) {
+        int credit = window.consume(bytes.readableBytes());
+        if (credit > 0 && isConnected()) {
+            writer.write(LinkFrame.CREDIT, id, Unpooled.copyInt(credit), Integer.BYTES);
+        }
+        readRequested = false;
+        readIncomplete = true;
+        pipeline().fireChannelRead(bytes);
+    }
+
+    void completeRead() {
+        if (readIncomplete) {
+            readIncomplete = false;
+            pipeline().fireChannelReadComplete();
+        }
+    }
+
+    @Override
+    protected void doBeginRead() {
+        readRequested = !config.isAutoRead();
+        if (!window.isEmpty()) {
+            // As with a socket, a handler that resumes is not called from within.
+            eventLoop().execute(this::deliverQueued);
+        }
+    }
+
+    private void deliverQueued() {
+        while (isReading() && !window.isEmpty()) {
+            deliver(window.remove());
+        }
+        completeRead();
+        if (peersLastFrame != null && window.isEmpty()) {
+            end();
+        }
+    }
+
+    /** The handlers learn of it behind the queued data. What they write until then is dropped. */
+    void endReceived(LinkFrame frame) {
+        peersLastFrame = frame;
+        pipeline().fireUserEventTriggered(frame);
+        deliverQueued();
+        resumeWriting();
+    }
+
+    void linkLost() {
+        if (isConnected()) {
+            completeRead();
+            end();
+        }
+    }
+
+    /** The exception keeps an answer that ends with its connection from looking whole. */
+    private void end() {
+        if (open && peersLastFrame != LinkFrame.END) {
+            pipeline().fireExceptionCaught(new IOException("the connection through " + remoteAddress() + " was cut"));
+        }
+        // This passes the handlers by, as the end of a socket does. They could delay the close.
         unsafe().close(unsafe().voidPromise());
+    }
+
+    void creditReceived(long bytes) {
+        creditBytes += bytes;
+        resumeWriting();
     }
 
     void resumeWriting() {
@@ -54,37 +142,36 @@ final class LinkChannel extends AbstractChannel {
 
     @Override
     protected void doWrite(ChannelOutboundBuffer flushed) {
-        while (canWrite(flushed)) {
+        writeIncomplete = false;
+        while (open && !writeIncomplete && !flushed.isEmpty()) {
             ByteBuf bytes = (ByteBuf) flushed.current();
-            if (bytes.isReadable()) {
-                // TLS may append to a buffer that has room, and a slice has none.
-                link.write(LinkFrame.DATA, bytes.retainedSlice());
-            }
-            flushed.remove();
-            if (!canWrite(flushed)) {
-                parent().flush();
+            if (!bytes.isReadable() || peersLastFrame != null) {
+                flushed.remove();
+            } else if (creditBytes > 0 && writer.admit(this)) {
+                int count = (int) Math.min(creditBytes, Math.min(bytes.readableBytes(), LinkWriter.FLUSH_BYTES));
+                creditBytes -= count;
+                writer.write(LinkFrame.DATA, id, bytes, count);
+                flushed.removeBytes(count);
+            } else {
+                writeIncomplete = true;
             }
         }
     }
 
-    private boolean canWrite(ChannelOutboundBuffer flushed) {
-        return open && !flushed.isEmpty() && parent().isWritable();
-    }
-
-    @Override
-    protected void doBeginRead() {
-        if (open && config.isAutoRead()) {
-            parent().config().setAutoRead(true);
-        } else if (open) {
-            parent().read();
-        }
+    void closeWith(LinkFrame frame) {
+        lastFrame = frame;
+        close();
     }
 
     @Override
     protected void doClose() {
+        if (isConnected()) {
+            writer.write(writeIncomplete ? LinkFrame.RESET : lastFrame, id);
+        }
         if (open) {
             open = false;
-            link.connectionClosed(lastFrame);
+            window.release();
+            writer.forget(this);
         }
     }
 

@@ -1,10 +1,9 @@
 package io.lazuli.net.relay;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.CorruptedFrameException;
 
-/** What a {@link Link} sends: a byte for the type, four for the length of the payload, and the payload. */
+/** What a {@link Link} sends: a byte for the type, four each for the connection's id and the length, and the payload. */
 enum LinkFrame {
 
     /** The relay has accepted the caller's certificate, which the handshake of TLS 1.3 does not tell. */
@@ -17,9 +16,17 @@ enum LinkFrame {
     /** The sender's connection has ended regularly. */
     END(6),
     /** The sender's connection has failed. */
-    RESET(7);
+    RESET(7),
+    /** The sender takes so many more bytes of {@code DATA}. */
+    CREDIT(8),
+    /** The relay has got an {@code OPEN}. That tells a slow server from a silent link. */
+    ACCEPTED(9),
+    /** The relay accepts no further {@code OPEN}, or the caller has sent its last frame. */
+    RETIRED(10),
+    /** The caller waits for the rest of an answer, so the relay should acknowledge the server's bytes. */
+    QUICKACK(11);
 
-    static final int HEADER_BYTES = 1 + Integer.BYTES;
+    static final int HEADER_BYTES = 1 + 2 * Integer.BYTES;
 
     private static final LinkFrame[] ALL = values();
 
@@ -42,11 +49,12 @@ enum LinkFrame {
         return switch (this) {
             case OPEN -> payloadBytes >= LinkTarget.MIN_BYTES && payloadBytes <= LinkTarget.MAX_BYTES;
             case DATA -> payloadBytes > 0;
-            case READY, REACHED, REFUSED, END, RESET -> payloadBytes == 0;
+            case CREDIT -> payloadBytes == Integer.BYTES;
+            case READY, REACHED, REFUSED, END, RESET, ACCEPTED, RETIRED, QUICKACK -> payloadBytes == 0;
         };
     }
 
-    ByteBuf header(ByteBufAllocator allocator, int payloadBytes) {
-        return allocator.ioBuffer(HEADER_BYTES).writeByte(code).writeInt(payloadBytes);
+    void writeHeader(ByteBuf target, int id, int payloadBytes) {
+        target.writeByte(code).writeInt(id).writeInt(payloadBytes);
     }
 }

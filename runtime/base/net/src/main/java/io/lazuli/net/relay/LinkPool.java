@@ -11,11 +11,8 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.SequencedSet;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -27,13 +24,11 @@ public final class LinkPool {
 
     /** A relay that has declined a link is asked again after this time, because it may have been upgraded. */
     public static final long DECLINED_NANOS = TimeUnit.SECONDS.toNanos(30);
-    /** Handshakes that all begin together would all end late, and a relay has few slots for them. */
-    public static final int MAX_HANDSHAKES = 8;
 
     private static final Logger LOG = LoggerFactory.getLogger(LinkPool.class);
-    private static final int MAX_IDLE_LINKS = 256;
+    private static final int MAX_CONNECTIONS_PER_LINK = 1_024;
     /** A relay takes no more connections. */
-    private static final int MAX_WAITING_CALLS = PortRelay.MAX_CONNECTIONS;
+    private static final int MAX_LINKS = PortRelay.MAX_CONNECTIONS / MAX_CONNECTIONS_PER_LINK;
 
     public enum Outcome {
         CONNECTED,
@@ -60,13 +55,13 @@ public final class LinkPool {
             return target;
         }
 
+        boolean isWaiting() {
+            return !outcome.isDone();
+        }
+
         void succeed(Channel connection) {
-            if (outcome.isDone()) {
-                connection.close();
-            } else {
-                attach.accept(connection);
-                end(Outcome.CONNECTED);
-            }
+            attach.accept(connection);
+            end(Outcome.CONNECTED);
         }
 
         void end(Outcome result) {
@@ -80,11 +75,8 @@ public final class LinkPool {
     private final Clock clock;
     private final long timeoutNanos;
     private final Function<Consumer<Channel>, ChannelFuture> dial;
-    private final Set<OutgoingLink> starting = new HashSet<>();
-    /** The most recently used is last and is taken first, so that spare links expire. */
-    private final SequencedSet<OutgoingLink> idle = new LinkedHashSet<>();
-    private final SequencedSet<Call> waiting = new LinkedHashSet<>();
-    private int links;
+    /** Those that are not retired. The first with room is taken, so that spare links expire. */
+    private final List<OutgoingLink> links = new ArrayList<>();
     private long declinedUntilNanos;
 
     /**
@@ -110,17 +102,10 @@ public final class LinkPool {
      * @param attach gets the connection when the relay has reached the server
      */
     public Future<Outcome> connect(LinkTarget target, Consumer<Channel> attach) {
-        if (isDeclined() || waiting.size() >= MAX_WAITING_CALLS) {
-            return loop.newSucceededFuture(isDeclined() ? Outcome.DECLINED : Outcome.FAILED);
-        }
         Call call = new Call(target, attach, loop.newPromise());
         Future<?> timeout = loop.schedule(() -> call.end(Outcome.FAILED), timeoutNanos, TimeUnit.NANOSECONDS);
-        call.outcome.addListener(ended -> {
-            timeout.cancel(false);
-            waiting.remove(call);
-        });
-        waiting.addLast(call);
-        dispatch();
+        call.outcome.addListener(ended -> timeout.cancel(false));
+        dispatch(call);
         return call.outcome;
     }
 
@@ -132,39 +117,36 @@ public final class LinkPool {
     }
 
     public boolean isEmpty() {
-        return links == 0;
+        return links.isEmpty();
     }
 
     private boolean isDeclined() {
         return clock.nanos() - declinedUntilNanos < 0;
     }
 
-    /** A call takes the first link that is free, whether new or used. */
-    private void dispatch() {
-        while (!waiting.isEmpty() && !idle.isEmpty()) {
-            OutgoingLink link = idle.removeLast();
-            if (link.isUsable()) {
-                link.open(waiting.removeFirst());
-            } else {
-                link.abort();
+    private void dispatch(Call call) {
+        List.copyOf(links).stream().filter(OutgoingLink::isOutdated).forEach(OutgoingLink::retire);
+        for (OutgoingLink link : links) {
+            if (link.load() < MAX_CONNECTIONS_PER_LINK) {
+                link.open(call);
+                return;
             }
         }
-        while (isDeclined() && !waiting.isEmpty()) {
-            waiting.removeFirst().end(Outcome.DECLINED);
-        }
-        while (starting.size() < Math.min(waiting.size(), MAX_HANDSHAKES)) {
-            startLink();
+        if (isDeclined() || links.size() >= MAX_LINKS) {
+            call.end(isDeclined() ? Outcome.DECLINED : Outcome.FAILED);
+        } else {
+            startLink().open(call);
         }
     }
 
-    private void startLink() {
+    private OutgoingLink startLink() {
         OutgoingLink link = new OutgoingLink(this, timeoutNanos);
-        links++;
-        starting.add(link);
+        links.add(link);
         tls.linkEngines().thenAccept(made -> loop.execute(() -> made.ifPresentOrElse(engines -> dial(link, engines), () -> {
             declined("this node has no engine for it");
-            closed(link);
+            remove(link);
         })));
+        return link;
     }
 
     private void dial(OutgoingLink link, LinkEngines engines) {
@@ -176,18 +158,9 @@ public final class LinkPool {
         if (connected.cause() != null) {
             // If no socket could be made, none is ever closed.
             LOG.debug("no link to {}: {}", relay, connected.cause().toString());
-            closed(link);
+            remove(link);
         } else {
-            connected.channel().closeFuture().addListener(done -> loop.execute(() -> closed(link)));
-        }
-    }
-
-    void addIdle(OutgoingLink link) {
-        starting.remove(link);
-        idle.addLast(link);
-        dispatch();
-        if (idle.size() > MAX_IDLE_LINKS) {
-            idle.removeFirst().abort();
+            connected.channel().closeFuture().addListener(done -> loop.execute(() -> remove(link)));
         }
     }
 
@@ -196,23 +169,15 @@ public final class LinkPool {
         declinedUntilNanos = clock.nanos() + DECLINED_NANOS;
     }
 
-    private void closed(OutgoingLink link) {
-        links--;
-        idle.remove(link);
-        if (starting.remove(link) && !isDeclined() && !waiting.isEmpty()) {
-            waiting.removeFirst().end(Outcome.FAILED);
-        } else if (link.call() != null) {
-            // The others may have died with it.
-            List.copyOf(idle).forEach(Link::abort);
-            repeat(link.call());
-        }
-        dispatch();
-    }
-
-    /** The failure of a kept link tells nothing about the server. Links that are busy now may fail the call again. */
-    private void repeat(Call call) {
-        if (!call.outcome.isDone()) {
-            waiting.addFirst(call);
+    /** The failure of a kept link tells nothing about the servers, so its calls are repeated. */
+    void remove(OutgoingLink link) {
+        links.remove(link);
+        for (Call call : link.takeCalls()) {
+            if (link.wasReady() || isDeclined()) {
+                dispatch(call);
+            } else {
+                call.end(Outcome.FAILED);
+            }
         }
     }
 }

@@ -2,22 +2,28 @@ package io.lazuli.net.relay;
 
 import io.lazuli.net.listen.PeerAcceptor;
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandler;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
 /** The caller's end of a link. */
 final class OutgoingLink extends Link {
 
-    /** The end of a connection waits behind its data, which the server may never read. */
+    /** For the last frames of a retired link. */
     private static final long END_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final LinkPool pool;
     private final long timeoutNanos;
-    /** Null unless the state is {@code OPENING}. */
-    private LinkPool.Call call;
+    /** Those that the relay has not answered, by id. */
+    private final Map<Integer, LinkPool.Call> calls = new LinkedHashMap<>();
+    private int lastId;
+    private int lastAcceptedId;
+    private boolean ready;
+    private boolean retired;
 
     /** The relay has {@code timeoutNanos} for each of its replies. */
     OutgoingLink(LinkPool pool, long timeoutNanos) {
@@ -25,43 +31,94 @@ final class OutgoingLink extends Link {
         this.timeoutNanos = timeoutNanos;
     }
 
-    LinkPool.Call call() {
-        return call;
+    boolean wasReady() {
+        return ready;
     }
 
-    void open(LinkPool.Call next) {
-        call = next;
-        enter(State.OPENING);
-        abortAfter(timeoutNanos);
-        write(LinkFrame.OPEN, next.target().encode());
-        socket().flush();
+    boolean isOutdated() {
+        return ready && (!isUsable() || lastId == Integer.MAX_VALUE);
+    }
+
+    int load() {
+        return calls.size() + connectionCount();
+    }
+
+    void open(LinkPool.Call call) {
+        int id = ++lastId;
+        calls.put(id, call);
+        if (ready) {
+            cancelDeadline();
+            ByteBuf target = call.target().encode();
+            writer().write(LinkFrame.OPEN, id, target, target.readableBytes());
+            socket().eventLoop().schedule(() -> retireUnlessAccepted(id), timeoutNanos, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void retireUnlessAccepted(int id) {
+        if (lastAcceptedId < id) {
+            retire();
+        }
+    }
+
+    List<LinkPool.Call> takeCalls() {
+        List<LinkPool.Call> taken = calls.values().stream().filter(LinkPool.Call::isWaiting).toList();
+        calls.clear();
+        return taken;
+    }
+
+    /** Its calls move to another link. Its connections go on, and it ends after the last. */
+    void retire() {
+        if (!retired) {
+            retired = true;
+            pool.remove(this);
+            checkIdle();
+        }
     }
 
     @Override
-    void controlReceived(LinkFrame frame, ByteBuf payload) {
-        expect(frame, frame != LinkFrame.OPEN && state() == (frame == LinkFrame.READY ? State.STARTING : State.OPENING));
-        LinkPool.Call answered = call;
-        call = null;
-        if (frame == LinkFrame.REACHED) {
-            answered.succeed(beginConnection(LinkFrame.END));
+    void controlReceived(LinkFrame frame, int id, ByteBuf payload) {
+        if (ready == (frame == LinkFrame.READY)) {
+            throw unexpected(frame);
+        }
+        switch (frame) {
+            case READY -> {
+                ready = true;
+                takeCalls().forEach(this::open);
+                checkIdle();
+            }
+            case ACCEPTED -> lastAcceptedId = id;
+            case REACHED, REFUSED -> answered(id, frame == LinkFrame.REACHED);
+            case RETIRED -> retire();
+            case OPEN, DATA, END, RESET, CREDIT, QUICKACK -> throw unexpected(frame);
+        }
+    }
+
+    private void answered(int id, boolean reached) {
+        LinkPool.Call call = calls.remove(id);
+        if (reached && call != null && call.isWaiting()) {
+            call.succeed(beginConnection(id, LinkFrame.END));
+        } else if (reached) {
+            writer().write(LinkFrame.RESET, id);
+        } else if (call != null) {
+            call.end(LinkPool.Outcome.FAILED);
+        }
+        checkIdle();
+    }
+
+    @Override
+    void checkIdle() {
+        if (load() > 0) {
             return;
         }
-        becomeIdle();
-        if (frame == LinkFrame.REFUSED) {
-            answered.end(LinkPool.Outcome.FAILED);
+        if (retired) {
+            // The relay closes when it has read this, so no data before it are lost.
+            writer().write(LinkFrame.RETIRED, 0);
+            abortAfter(END_TIMEOUT_NANOS);
+        } else if (isOutdated()) {
+            retire();
+        } else {
+            abortAfter(IDLE_NANOS);
         }
-    }
-
-    @Override
-    void ending(ChannelFuture lastFrameWritten) {
-        abortAfter(END_TIMEOUT_NANOS);
-    }
-
-    @Override
-    void becomeIdle() {
-        enter(State.IDLE);
-        abortAfter(IDLE_NANOS);
-        pool.addIdle(this);
     }
 
     @Override
@@ -77,7 +134,7 @@ final class OutgoingLink extends Link {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         // The JDK knows keys that the native engine does not. A handshake that is merely slow is no such case.
-        if (state() == State.STARTING && cause instanceof SSLException
+        if (!ready && cause instanceof SSLException
                 && context.pipeline().get(SslHandler.class).handshakeFuture().isDone()) {
             pool.declined(cause.toString());
         }

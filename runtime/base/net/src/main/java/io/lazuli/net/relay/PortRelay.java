@@ -46,7 +46,7 @@ import java.util.function.IntPredicate;
  * <p>For a server in a sandbox's own network the caller sends port 0, the two ports of {@link SandboxConnector#connect},
  * and the name of the deployment, padded with zeros. A relay without TLS takes only this form, followed by its key.
  *
- * <p>A caller may instead ask in its handshake for a {@link Link}, which carries many connections to HTTP servers in turn.
+ * <p>A caller may instead ask in its handshake for a {@link Link}, which carries many connections to HTTP servers at once.
  */
 public final class PortRelay {
 
@@ -57,12 +57,11 @@ public final class PortRelay {
 
     /** Far more than all callers of a cloud open to one node; each takes two file descriptors. */
     static final int MAX_CONNECTIONS = 16_384;
-    /** While fewer are left, idle links are closed. */
-    private static final int MIN_FREE_CONNECTIONS = MAX_CONNECTIONS / 4;
     /** Of connections that have not shown the key yet. */
     private static final int MAX_KEY_CHECKS = 1_024;
     private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
     private static final String NO_SERVER = "it asks for no port of a server";
+    private static final String FULL = MAX_CONNECTIONS + " connections are open";
 
     private final VertxInternal vertx;
     private final Acceptor acceptor;
@@ -75,7 +74,7 @@ public final class PortRelay {
     private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
     private final RefusalLog log;
     private final ChannelListener listener;
-    private final Set<IncomingLink> idleLinks = ConcurrentHashMap.newKeySet();
+    private final Set<IncomingLink> links = ConcurrentHashMap.newKeySet();
     private volatile boolean stopped;
 
     /**
@@ -122,37 +121,35 @@ public final class PortRelay {
     /** Open connections go on until their servers or callers end them. */
     public CompletionStage<Void> stop() {
         stopped = true;
-        evictIdleLinks();
+        links.forEach(link -> link.socket().eventLoop().execute(link::retire));
         return listener.close();
     }
 
-    boolean isStopped() {
-        return stopped;
-    }
-
-    void addIdle(IncomingLink link) {
-        idleLinks.add(link);
-        evictIdleLinks();
-    }
-
-    void removeIdle(IncomingLink link) {
-        idleLinks.remove(link);
-    }
-
-    private void evictIdleLinks() {
-        if (stopped || connections.availablePermits() < MIN_FREE_CONNECTIONS) {
-            idleLinks.stream().filter(idleLinks::remove).forEach(IncomingLink::closeIfIdle);
+    void add(IncomingLink link) {
+        links.add(link);
+        link.socket().closeFuture().addListener(closed -> links.remove(link));
+        if (stopped) {
+            link.retire();
         }
     }
 
     /** The result is as that of {@link SandboxConnector#connect}. */
     Future<Channel> reach(Channel caller, LinkTarget target) {
-        if (!isOfServers.test(target.port())) {
-            log.refused(caller.remoteAddress(), NO_SERVER);
-            return caller.eventLoop().newFailedFuture(new IOException(NO_SERVER));
+        boolean allowed = isOfServers.test(target.port());
+        if (!allowed || !connections.tryAcquire()) {
+            String reason = allowed ? FULL : NO_SERVER;
+            log.refused(caller.remoteAddress(), reason);
+            return caller.eventLoop().newFailedFuture(new IOException(reason));
         }
-        return target.deployment().isEmpty() ? connectToLoopback(caller.eventLoop(), target.port())
+        Future<Channel> server = target.deployment().isEmpty() ? connectToLoopback(caller.eventLoop(), target.port())
                 : sandboxes.connect(caller.eventLoop(), target.deployment(), target.port(), target.port());
+        return server.addListener(done -> {
+            if (server.isSuccess()) {
+                server.getNow().closeFuture().addListener(closed -> connections.release());
+            } else {
+                connections.release();
+            }
+        });
     }
 
     private Future<Channel> connectToLoopback(EventLoop loop, int port) {
@@ -192,9 +189,8 @@ public final class PortRelay {
     }
 
     private void accept(Channel caller) {
-        evictIdleLinks();
         if (!connections.tryAcquire()) {
-            log.refused(caller.remoteAddress(), MAX_CONNECTIONS + " connections are open");
+            log.refused(caller.remoteAddress(), FULL);
             caller.close();
             return;
         }

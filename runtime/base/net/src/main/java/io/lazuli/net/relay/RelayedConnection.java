@@ -24,10 +24,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class RelayedConnection {
 
+    static final ChannelOption<Boolean> EPOLL_QUICKACK = EpollChannels.option("TCP_QUICKACK");
+
     private static final Logger LOG = LoggerFactory.getLogger(RelayedConnection.class);
     /** For so long after one end has gone, the other may take what was left for it. */
     private static final long LINGER_SECONDS = 10;
-    private static final ChannelOption<Boolean> EPOLL_QUICKACK = EpollChannels.option("TCP_QUICKACK");
 
     private final Channel peer;
     private Channel program;
@@ -52,10 +53,9 @@ public final class RelayedConnection {
             @Override
             public void channelReadComplete(ChannelHandlerContext context) {
                 super.channelReadComplete(context);
-                if (program.isActive()) {
-                    // A server without TCP_NODELAY holds the rest of its answer back until this part is acknowledged.
-                    program.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_QUICKACK), true);
-                    program.config().setOption(EPOLL_QUICKACK, true);
+                // Over a link the gateway asks for it, and only while an answer is incomplete.
+                if (!(peer instanceof LinkChannel)) {
+                    acknowledge();
                 }
             }
 
@@ -80,11 +80,30 @@ public final class RelayedConnection {
             }
 
             @Override
+            public void userEventTriggered(ChannelHandlerContext context, Object event) {
+                if (event == LinkFrame.QUICKACK) {
+                    acknowledge();
+                } else if (event == LinkFrame.END || event == LinkFrame.RESET) {
+                    // The end waits behind data that the program may never read.
+                    closeLater(peer);
+                } else {
+                    context.fireUserEventTriggered(event);
+                }
+            }
+
+            @Override
             public void channelInactive(ChannelHandlerContext context) {
                 program.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
                 closeLater(program);
             }
         };
+    }
+
+    /** A server without TCP_NODELAY holds the rest of its answer back until the first part is acknowledged. */
+    private void acknowledge() {
+        if (program.isActive() && !program.config().setOption(EPOLL_QUICKACK, true)) {
+            program.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_QUICKACK), true);
+        }
     }
 
     /** What the peer still sends is read and dropped. To close with unread bytes would reset, and could lose the answer. */

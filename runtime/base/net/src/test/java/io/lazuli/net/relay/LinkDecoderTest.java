@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.lazuli.testsupport.TestSeed;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;
@@ -26,34 +25,37 @@ class LinkDecoderTest {
             byte[] payload = new byte[switch (frame) {
                 case DATA -> random.nextInt(1, 300);
                 case OPEN -> random.nextInt(LinkTarget.MIN_BYTES, LinkTarget.MAX_BYTES + 1);
+                case CREDIT -> Integer.BYTES;
                 default -> 0;
             }];
             random.nextBytes(payload);
-            ByteBuf header = frame.header(ByteBufAllocator.DEFAULT, payload.length);
-            wire.writeBytes(header).writeBytes(payload);
-            header.release();
-            sent.append(text(frame, Unpooled.wrappedBuffer(payload)));
+            frame.writeHeader(wire, i, payload.length);
+            wire.writeBytes(payload);
+            sent.append(text(frame, i, Unpooled.wrappedBuffer(payload)));
         }
         assertEquals(sent.toString(), decode(wire));
     }
 
     @Test
     void framesKeepTheirCodes() {
-        assertEquals("READY()OPEN(0050)REACHED()REFUSED()ffEND()RESET()",
-                decode(bytes("0100000000 02000000020050 0300000000 0400000000 0500000001ff 0600000000 0700000000")));
+        assertEquals("READY0()OPEN1(0050)REACHED1()REFUSED2()ffEND1()RESET3()CREDIT4(00008000)ACCEPTED5()RETIRED0()QUICKACK6()",
+                decode(bytes("010000000000000000 0200000001000000020050 030000000100000000 040000000200000000"
+                        + "050000000100000001ff 060000000100000000 070000000300000000 08000000040000000400008000"
+                        + "090000000500000000 0a0000000000000000 0b0000000600000000")));
         assertEquals(new LinkTarget(50_000, "a"), LinkTarget.decode(bytes("c35061")));
     }
 
     @Test
     void unknownTypesAndWrongLengthsAreRefused() {
-        for (String header : List.of("0800000000", "0200000001", "0200000081", "0500000000", "05ffffffff", "0600000001")) {
-            assertThrows(CorruptedFrameException.class, () -> decode(bytes(header)), header);
+        for (String header : List.of("0c00000000", "0200000001", "0200000081", "0500000000", "05ffffffff", "0600000001")) {
+            String withId = header.substring(0, 2) + "00000001" + header.substring(2);
+            assertThrows(CorruptedFrameException.class, () -> decode(bytes(withId)), header);
         }
     }
 
     private String decode(ByteBuf wire) {
         StringBuilder received = new StringBuilder();
-        LinkDecoder decoder = new LinkDecoder((frame, payload) -> received.append(text(frame, payload)));
+        LinkDecoder decoder = new LinkDecoder((frame, id, payload) -> received.append(text(frame, id, payload)));
         while (wire.isReadable()) {
             ByteBuf piece = wire.readSlice(Math.min(wire.readableBytes(), random.nextInt(1, 40)));
             while (piece.isReadable()) {
@@ -67,7 +69,8 @@ class LinkDecoderTest {
         return Unpooled.wrappedBuffer(ByteBufUtil.decodeHexDump(hex.replace(" ", "")));
     }
 
-    private static String text(LinkFrame frame, ByteBuf payload) {
-        return frame == LinkFrame.DATA ? ByteBufUtil.hexDump(payload) : frame + "(" + ByteBufUtil.hexDump(payload) + ")";
+    private static String text(LinkFrame frame, int id, ByteBuf payload) {
+        String hex = ByteBufUtil.hexDump(payload);
+        return frame == LinkFrame.DATA ? hex : frame.name() + id + "(" + hex + ")";
     }
 }
