@@ -123,6 +123,7 @@ abstract sealed class Link extends ChannelInboundHandlerAdapter permits Incoming
                 open.dataReceived(payload);
             });
             case CREDIT -> connection.ifPresent(open -> open.creditReceived(payload.readUnsignedInt()));
+            case NARROW -> connection.ifPresent(LinkChannel::narrowReceived);
             case QUICKACK -> connection.ifPresent(open -> open.pipeline().fireUserEventTriggered(frame));
             case END, RESET -> connection.ifPresent(open -> open.endReceived(frame));
             case READY, OPEN, ACCEPTED, REACHED, REFUSED, RETIRED -> controlReceived(frame, id, payload);

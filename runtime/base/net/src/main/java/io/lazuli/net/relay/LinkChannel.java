@@ -13,6 +13,8 @@ import io.netty.channel.DefaultChannelConfig;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.SocketAddress;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /** One connection over a {@link Link}. It never pauses the link's socket. Only for its event loop. */
 final class LinkChannel extends AbstractChannel {
@@ -20,11 +22,17 @@ final class LinkChannel extends AbstractChannel {
     private static final ChannelMetadata METADATA = new ChannelMetadata(false);
     /** A slice keeps its whole buffer while it waits for a slow receiver. Pieces below this part of it are copied. */
     private static final int MIN_SLICE_PART = 8;
+    /** A wide window is given back if no credit has come in such an interval. */
+    private static final long IDLE_CHECK_SECONDS = 1;
 
     private final LinkWriter writer;
     private final int id;
     private final ReceiveWindow window = new ReceiveWindow();
+    /** Above the initial value only with a wide window. It may be negative after {@code NARROW}. */
     private long creditBytes = ReceiveWindow.INITIAL_BYTES;
+    private long creditFrames;
+    /** Null unless it is scheduled. */
+    private Future<?> idleCheck;
     private boolean open = true;
     private boolean readRequested;
     private boolean readIncomplete;
@@ -71,11 +79,18 @@ final class LinkChannel extends AbstractChannel {
         }
     }
 
-    private void deliver(ByteBuf bytes) {
-        int credit = window.consume(bytes.readableBytes());
+    void narrowReceived() {
+        grant(window.narrow());
+    }
+
+    private void grant(int credit) {
         if (credit > 0 && isConnected()) {
             writer.write(LinkFrame.CREDIT, id, Unpooled.copyInt(credit), Integer.BYTES);
         }
+    }
+
+    private void deliver(ByteBuf bytes) {
+        grant(window.consume(bytes.readableBytes()));
         readRequested = false;
         readIncomplete = true;
         pipeline().fireChannelRead(bytes);
@@ -133,7 +148,26 @@ final class LinkChannel extends AbstractChannel {
 
     void creditReceived(long bytes) {
         creditBytes += bytes;
+        creditFrames++;
+        if (idleCheck == null) {
+            scheduleIdleCheck();
+        }
         resumeWriting();
+    }
+
+    private void scheduleIdleCheck() {
+        long framesBefore = creditFrames;
+        idleCheck = eventLoop().schedule(() -> narrowIfIdle(framesBefore), IDLE_CHECK_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void narrowIfIdle(long framesBefore) {
+        idleCheck = null;
+        if (creditFrames != framesBefore) {
+            scheduleIdleCheck();
+        } else if (creditBytes > ReceiveWindow.INITIAL_BYTES && isConnected()) {
+            creditBytes -= ReceiveWindow.EXTRA_BYTES;
+            writer.write(LinkFrame.NARROW, id);
+        }
     }
 
     void resumeWriting() {
@@ -172,6 +206,9 @@ final class LinkChannel extends AbstractChannel {
             open = false;
             window.release();
             writer.forget(this);
+        }
+        if (idleCheck != null) {
+            idleCheck.cancel(false);
         }
     }
 

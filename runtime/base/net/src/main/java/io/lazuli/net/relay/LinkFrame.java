@@ -24,7 +24,9 @@ enum LinkFrame {
     /** The relay accepts no further {@code OPEN}, or the caller has sent its last frame. */
     RETIRED(10),
     /** The caller waits for the rest of an answer, so the relay should acknowledge the server's bytes. */
-    QUICKACK(11);
+    QUICKACK(11),
+    /** The sender has little to send, and gives back the extra credit of a wide window. */
+    NARROW(12);
 
     static final int HEADER_BYTES = 1 + 2 * Integer.BYTES;
 
@@ -50,7 +52,7 @@ enum LinkFrame {
             case OPEN -> payloadBytes >= LinkTarget.MIN_BYTES && payloadBytes <= LinkTarget.MAX_BYTES;
             case DATA -> payloadBytes > 0;
             case CREDIT -> payloadBytes == Integer.BYTES;
-            case READY, REACHED, REFUSED, END, RESET, ACCEPTED, RETIRED, QUICKACK -> payloadBytes == 0;
+            case READY, REACHED, REFUSED, END, RESET, ACCEPTED, RETIRED, QUICKACK, NARROW -> payloadBytes == 0;
         };
     }
 

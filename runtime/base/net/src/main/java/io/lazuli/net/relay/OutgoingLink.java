@@ -89,7 +89,7 @@ final class OutgoingLink extends Link {
             case ACCEPTED -> lastAcceptedId = id;
             case REACHED, REFUSED -> answered(id, frame == LinkFrame.REACHED);
             case RETIRED -> retire();
-            case OPEN, DATA, END, RESET, CREDIT, QUICKACK -> throw unexpected(frame);
+            case OPEN, DATA, END, RESET, CREDIT, QUICKACK, NARROW -> throw unexpected(frame);
         }
     }
 

@@ -11,6 +11,7 @@ final class ReceiveWindow {
 
     static final int INITIAL_BYTES = 32 << 10;
     static final int WIDE_BYTES = 256 << 10;
+    static final int EXTRA_BYTES = WIDE_BYTES - INITIAL_BYTES;
 
     /** Of the process, whose direct memory they may fill. Further connections keep their initial window meanwhile. */
     private static final int MAX_WIDE_WINDOWS = 256;
@@ -38,10 +39,26 @@ final class ReceiveWindow {
         int creditBytes = consumedBytes;
         consumedBytes = 0;
         if (sizeBytes < WIDE_BYTES && WIDE_WINDOWS.tryAcquire()) {
-            creditBytes += WIDE_BYTES - sizeBytes;
+            creditBytes += EXTRA_BYTES;
             sizeBytes = WIDE_BYTES;
         }
         allowedBytes += creditBytes;
+        return creditBytes;
+    }
+
+    /** The sender has given up {@link #EXTRA_BYTES}. Returns the credit to send. The window stays wide while it holds data. */
+    int narrow() {
+        if (sizeBytes != WIDE_BYTES) {
+            throw new CorruptedFrameException("the window is narrow already");
+        }
+        if (!isEmpty()) {
+            return EXTRA_BYTES;
+        }
+        int creditBytes = consumedBytes;
+        consumedBytes = 0;
+        sizeBytes = INITIAL_BYTES;
+        allowedBytes = INITIAL_BYTES;
+        WIDE_WINDOWS.release();
         return creditBytes;
     }
 

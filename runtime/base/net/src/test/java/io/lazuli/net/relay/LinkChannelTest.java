@@ -13,6 +13,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.CorruptedFrameException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -101,6 +102,41 @@ class LinkChannelTest {
         long wide = windows.stream().filter(window -> window.consume(WINDOW_BYTES) == ReceiveWindow.WIDE_BYTES).count();
         windows.forEach(ReceiveWindow::release);
         assertEquals(256, wide);
+    }
+
+    @Test
+    void onlyAnIdleSenderGivesItsWideWindowBack() {
+        socket.freezeTime();
+        LinkChannel connection = open();
+        connection.creditReceived(ReceiveWindow.EXTRA_BYTES);
+        connection.writeAndFlush(bytes(1));
+        connection.creditReceived(1);
+        socket.advanceTimeBy(1, TimeUnit.SECONDS);
+        assertEquals(List.of("DATA 1 1"), sent());
+        socket.advanceTimeBy(1, TimeUnit.SECONDS);
+        socket.runScheduledPendingTasks();
+        assertEquals(List.of("NARROW 1 0"), sent());
+    }
+
+    @Test
+    void aWindowThatIsGivenBackServesAnotherOnceItIsEmpty() {
+        List<ReceiveWindow> windows = Stream.generate(ReceiveWindow::new).limit(1_000).toList();
+        windows.forEach(window -> window.consume(WINDOW_BYTES));
+        ReceiveWindow idle = windows.getFirst();
+        ByteBuf queued = bytes(5);
+        try {
+            idle.add(queued);
+            assertEquals(ReceiveWindow.EXTRA_BYTES, idle.narrow());
+            assertEquals(WINDOW_BYTES, windows.getLast().consume(WINDOW_BYTES));
+            idle.remove().release();
+            idle.consume(5);
+            assertEquals(5, idle.narrow());
+            assertEquals(ReceiveWindow.WIDE_BYTES, windows.getLast().consume(WINDOW_BYTES));
+            assertThrows(CorruptedFrameException.class, idle::narrow);
+        } finally {
+            queued.release();
+            windows.forEach(ReceiveWindow::release);
+        }
     }
 
     @Test

@@ -42,12 +42,13 @@ class LinkDecoderTest {
                 decode(bytes("010000000000000000 0200000001000000020050 030000000100000000 040000000200000000"
                         + "050000000100000001ff 060000000100000000 070000000300000000 08000000040000000400008000"
                         + "090000000500000000 0a0000000000000000 0b0000000600000000")));
+        assertEquals("NARROW7()", decode(bytes("0c0000000700000000")));
         assertEquals(new LinkTarget(50_000, "a"), LinkTarget.decode(bytes("c35061")));
     }
 
     @Test
     void unknownTypesAndWrongLengthsAreRefused() {
-        for (String header : List.of("0c00000000", "0200000001", "0200000081", "0500000000", "05ffffffff", "0600000001")) {
+        for (String header : List.of("0d00000000", "0200000001", "0200000081", "0500000000", "05ffffffff", "0600000001")) {
             String withId = header.substring(0, 2) + "00000001" + header.substring(2);
             assertThrows(CorruptedFrameException.class, () -> decode(bytes(withId)), header);
         }
