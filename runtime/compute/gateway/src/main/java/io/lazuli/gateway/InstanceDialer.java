@@ -40,6 +40,9 @@ final class InstanceDialer {
     private static final Map<ChannelOption<?>, Object> OPTIONS = Map.of(ChannelOption.AUTO_CLOSE, false,
             ChannelOption.TCP_NODELAY, true, ChannelOption.SO_RCVBUF, StreamEnd.SOCKET_BUFFER_BYTES,
             ChannelOption.RECVBUF_ALLOCATOR, READ_SIZES);
+    /** The kernel sizes a link's receive buffer, because all its connections share it and their windows bound it. */
+    private static final Map<ChannelOption<?>, Object> LINK_OPTIONS = Map.of(ChannelOption.AUTO_CLOSE, false,
+            ChannelOption.TCP_NODELAY, true, ChannelOption.RECVBUF_ALLOCATOR, READ_SIZES);
 
     private final VertxInternal vertx;
     private final EventLoop eventLoop;
@@ -108,7 +111,7 @@ final class InstanceDialer {
         return linksByRelay.computeIfAbsent(address, first -> {
             HostPort relay = HostPort.parse(address);
             return new LinkPool(eventLoop, relays.orElseThrow().tls(), relay, shared.clock, timeoutNanos,
-                    attach -> dial(relay.host(), relay.port(), attach));
+                    attach -> dial(relay.host(), relay.port(), LINK_OPTIONS, attach));
         });
     }
 
@@ -142,12 +145,16 @@ final class InstanceDialer {
     }
 
     ChannelFuture dial(String host, int port, Consumer<Channel> attach) {
+        return dial(host, port, OPTIONS, attach);
+    }
+
+    private ChannelFuture dial(String host, int port, Map<ChannelOption<?>, Object> options, Consumer<Channel> attach) {
         Bootstrap bootstrap = new Bootstrap().group(eventLoop).channelFactory(vertx.transport().channelFactory(false))
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) TimeUnit.NANOSECONDS.toMillis(timeoutNanos))
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel created) {
-                        created.config().setOptions(OPTIONS);
+                        created.config().setOptions(options);
                         attach.accept(created);
                     }
                 });
