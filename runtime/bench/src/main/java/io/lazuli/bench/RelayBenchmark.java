@@ -53,7 +53,7 @@ public final class RelayBenchmark implements Callable<Integer> {
     @Option(names = "--rounds", defaultValue = "3", description = "Of PAUSES. The median counts.")
     private int roundCount;
 
-    @Option(names = "--warm-up-seconds", defaultValue = "108", description = "Of both clouds of PAUSES together.")
+    @Option(names = "--warm-up-seconds", defaultValue = "170", description = "Of both clouds of PAUSES together.")
     private int warmUpSeconds;
 
     @Option(names = "--starts", defaultValue = "2",
