@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 28);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 29);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -123,6 +123,9 @@ public final class FormatLevel {
 
     /** From here on roles may have HTTP/2, wildcard routes and a gateway policy, and deployments may direct their traffic. */
     public static final int GATEWAY = 28;
+
+    /** From here on hubs may have durable entities, and histories the messages to them. */
+    public static final int DURABLE_ENTITIES = 29;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 

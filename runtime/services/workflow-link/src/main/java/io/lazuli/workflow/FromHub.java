@@ -78,6 +78,9 @@ final class FromHub {
             case REWOUND -> new HistoryEvent.Rewound();
             case LIMIT_EXCEEDED -> new HistoryEvent.LimitExceeded(event.getLimitExceeded().getText().getValue());
             case SUSPENDED, RESUMED, TERMINATED, ENDED, KIND_NOT_SET -> null;
+            // Only the workflows of SDKs address durable entities.
+            case ENTITY_SIGNALED, ENTITY_CALLED, ENTITY_COMPLETED, ENTITY_FAILED, LOCK_REQUESTED, LOCK_GRANTED, UNLOCK_SENT ->
+                    null;
         });
     }
 

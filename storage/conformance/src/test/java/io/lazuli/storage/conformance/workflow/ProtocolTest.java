@@ -18,6 +18,7 @@ import io.lazuli.storage.workflow.proto.AbandonRequest;
 import io.lazuli.storage.workflow.proto.Action;
 import io.lazuli.storage.workflow.proto.Child;
 import io.lazuli.storage.workflow.proto.End;
+import io.lazuli.storage.workflow.proto.EntityMessage;
 import io.lazuli.storage.workflow.proto.EpisodeAnswer;
 import io.lazuli.storage.workflow.proto.Event;
 import io.lazuli.storage.workflow.proto.Execution;
@@ -387,7 +388,7 @@ class ProtocolTest {
         assertRefused(Code.INVALID_ARGUMENT, "continuation token",
                 () -> hub.call("QueryInstances",
                 QueryRequest.newBuilder().setQuery(Query.newBuilder().setCursor(Events.text("?")))));
-        assertRefused(Code.UNIMPLEMENTED, "no durable entities", () -> hub.call("SignalEntity", Nothing.newBuilder()));
+        assertRefused(Code.UNIMPLEMENTED, "no such method", () -> hub.call("NoSuchMethod", Nothing.newBuilder()));
         assertRefused(Code.NOT_FOUND, "there is no workflow 'none'", () -> hub.rewind("none"));
         assertRefused(Code.FAILED_PRECONDITION, "only a failed workflow", () -> hub.rewind("one"));
         try (RawHub odd = new RawHub(cloud.workflowEndpoint("node-1"), "my_hub")) {
@@ -406,8 +407,8 @@ class ProtocolTest {
                 IntStream.range(0, 10_001).mapToObj(i -> task(i, "step", "")).toArray(Action[]::new),
                 "the result of a workflow has at most", new Action[] {end(MEBIBYTE + "!")},
                 "an id of its own", new Action[] {task(1, "step", ""), task(1, "step", "")},
-                "no durable entities",
-                new Action[] {Action.newBuilder().setEntityMessage(ByteString.EMPTY).build()});
+                "does not know this message to an entity",
+                new Action[] {Action.newBuilder().setEntityMessage(EntityMessage.getDefaultInstance()).build()});
 
         answers.forEach((words, actions) -> {
             String id = hub.start("", "flow");

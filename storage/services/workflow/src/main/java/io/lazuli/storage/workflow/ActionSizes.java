@@ -11,7 +11,7 @@ public final class ActionSizes {
     private ActionSizes() {}
 
     /**
-     * Without what a child is told about its parent, which only the hub knows.
+     * Without what a child is told about its parent or an entity about its caller, which only the hub knows.
      *
      * @param idBytes of the workflow's id
      */
@@ -22,7 +22,10 @@ public final class ActionSizes {
             case CHILD, SIGNAL -> action.getSerializedSize();
             case END -> action.getEnd().getResult().getSerializedSize()
                     + (long) action.getEnd().getCarriedOverCount() * (ACTION_BYTES + idBytes);
-            case TIMER, TERMINATE, ENTITY_MESSAGE, KIND_NOT_SET -> 0;
+            // The step of a call has its target.
+            case ENTITY_MESSAGE -> action.getSerializedSize() + (!action.getEntityMessage().hasCall() ? 0
+                    : action.getEntityMessage().getCall().getTarget().getSerializedSize());
+            case TIMER, TERMINATE, KIND_NOT_SET -> 0;
         };
     }
 }

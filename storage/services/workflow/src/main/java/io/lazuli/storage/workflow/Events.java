@@ -9,6 +9,7 @@ import io.lazuli.storage.workflow.proto.Failed;
 import io.lazuli.storage.workflow.proto.Failure;
 import io.lazuli.storage.workflow.proto.Nothing;
 import io.lazuli.storage.workflow.proto.ScheduleTask;
+import io.lazuli.storage.workflow.proto.StartAction;
 import io.lazuli.storage.workflow.proto.Started;
 import io.lazuli.storage.workflow.proto.Status;
 import io.lazuli.storage.workflow.proto.TaskRequest;
@@ -89,6 +90,9 @@ public final class Events {
             case CHILD_COMPLETED -> outcome.getChildCompleted().getTaskId();
             case CHILD_FAILED -> outcome.getChildFailed().getTaskId();
             case TIMER_FIRED -> outcome.getTimerFired().getTimerId();
+            case ENTITY_COMPLETED -> outcome.getEntityCompleted().getTaskId();
+            case ENTITY_FAILED -> outcome.getEntityFailed().getTaskId();
+            case LOCK_GRANTED -> outcome.getLockGranted().getTaskId();
             default -> INCOMING;
         };
     }
@@ -105,11 +109,17 @@ public final class Events {
 
     /** Whether it is the event of an action. */
     public static boolean isAction(Event event) {
-        return event.hasTaskScheduled() || event.hasTimerCreated() || event.hasChildCreated() || event.hasSignalSent();
+        return event.hasTaskScheduled() || event.hasTimerCreated() || event.hasChildCreated() || event.hasEntityCalled()
+                || event.hasLockRequested() || isOneWay(event);
+    }
+
+    /** Whether it is the event of an action that gets no outcome. */
+    public static boolean isOneWay(Event event) {
+        return event.hasSignalSent() || event.hasEntitySignaled() || event.hasUnlockSent();
     }
 
     public static boolean isSuccess(Event event) {
-        return event.hasTaskCompleted() || event.hasChildCompleted();
+        return event.hasTaskCompleted() || event.hasChildCompleted() || event.hasEntityCompleted();
     }
 
     public static Event taskFailed(int taskId, Failure failure) {
@@ -132,6 +142,16 @@ public final class Events {
         copy(child.hasInput(), child.getInput(), started::setInput);
         copy(child.hasTrace(), child.getTrace(), started::setTrace);
         return started;
+    }
+
+    /** The first event of a workflow that an entity starts. */
+    public static Started started(StartAction action) {
+        Started.Builder started = Started.newBuilder().setName(action.getName());
+        copy(action.hasVersion(), action.getVersion(), started::setVersion);
+        copy(action.hasInput(), action.getInput(), started::setInput);
+        copy(action.hasStartAt(), action.getStartAt(), started::setStartAt);
+        copy(action.hasTrace(), action.getTrace(), started::setTrace);
+        return started.build();
     }
 
     /** Sets a field only if its source has it, because an absent payload differs from an empty one. */

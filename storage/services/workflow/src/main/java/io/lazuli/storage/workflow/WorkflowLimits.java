@@ -40,6 +40,18 @@ public final class WorkflowLimits {
     /** The times of so many rounds are kept. */
     public static final int MAX_ROUNDS = 10;
 
+    /** Of {@code @name@key}, in UTF-16 units, as in Azure. */
+    public static final int MAX_ENTITY_ID_CHARS = 100;
+    /** Signals of clients are refused while an entity's inbox has so much. */
+    public static final int MAX_ENTITY_INBOX_OPERATIONS = 10_000;
+    public static final long MAX_ENTITY_INBOX_BYTES = 32L << 20;
+    /** Of all entities of a hub. Beyond them, clients are refused as busy, and other senders are throttled. */
+    public static final int MAX_WAITING_OPERATIONS = 1_000_000;
+    /** Entities of a hub that have operations for a worker. The same holds beyond them. */
+    public static final int MAX_WAITING_ENTITIES = 100_000;
+    /** Of one critical section. */
+    public static final int MAX_LOCKED_ENTITIES = 256;
+
     /** Workflows of one hub that have events for a worker. Beyond them, starts and signals are refused as busy. */
     public static final int MAX_OPEN_EPISODES = 100_000;
     /** Activities of one hub. Beyond them, workflows that schedule more have to wait. */

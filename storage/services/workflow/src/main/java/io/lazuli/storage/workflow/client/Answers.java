@@ -25,6 +25,9 @@ import java.util.Set;
  */
 public final class Answers {
 
+    /** The type of the failure for an action that can never succeed. */
+    static final String INVALID_ACTION = "InvalidAction";
+
     /** The most that a child is told about its parent. */
     private static final int MAX_PARENT_BYTES = 4 * WorkflowLimits.MAX_NAME_BYTES;
     private static final int MAX_FAILURE_TEXT_CHARS = 4_096;
@@ -49,7 +52,9 @@ public final class Answers {
             int idBytes = id.getBytes(StandardCharsets.UTF_8).length;
             for (Action given : answer.getActionsList().stream().sorted(Comparator.comparingInt(Action::getId)).toList()) {
                 Action action = checked(given);
-                if (!action.hasEnd() && (action.getId() < 0 || action.getId() == Integer.MAX_VALUE || !ids.add(action.getId()))) {
+                // The SDK for .NET gives the unlocks of its last episode the id of the end.
+                boolean needsId = !action.hasEnd() && !action.getEntityMessage().hasUnlock();
+                if (needsId && (action.getId() < 0 || action.getId() == Integer.MAX_VALUE || !ids.add(action.getId()))) {
                     throw new WorkflowException(Reason.INVALID,
                             "each step needs an id of its own from 0 on, unlike " + action.getId());
                 }
@@ -59,8 +64,12 @@ public final class Answers {
             Checks.atMost("all that one episode schedules", bytes, WorkflowLimits.MAX_ANSWER_BYTES);
             return fitted.build();
         } catch (WorkflowException e) {
-            return failing(answer, e.reason() == Reason.LIMIT ? Events.LIMIT_EXCEEDED : "InvalidAction", e.getMessage());
+            return failing(answer, failureTypeOf(e), e.getMessage());
         }
+    }
+
+    static String failureTypeOf(WorkflowException refusal) {
+        return refusal.reason() == Reason.LIMIT ? Events.LIMIT_EXCEEDED : INVALID_ACTION;
     }
 
     /** The event of an activity's answer. */
@@ -105,8 +114,7 @@ public final class Answers {
                 return action.toBuilder().setEnd(checked(action.getEnd())).build();
             }
             case TIMER -> { }
-            case ENTITY_MESSAGE ->
-                    throw new WorkflowException(Reason.INVALID, "Lazuli has no durable entities; use an entity role");
+            case ENTITY_MESSAGE -> EntityAnswers.check(action.getEntityMessage());
             case KIND_NOT_SET -> throw new WorkflowException(Reason.INVALID, "Lazuli does not know the action " + action.getId());
         }
         // Fields that this version does not know would be stored with the events, and no limit has counted them.
@@ -129,7 +137,7 @@ public final class Answers {
     }
 
     /** A large failure keeps the start of its texts and its first cause. */
-    private static Failure fitted(Failure failure) {
+    static Failure fitted(Failure failure) {
         return failure.getSerializedSize() <= WorkflowLimits.MAX_DETAIL_BYTES ? failure : shortened(failure, MAX_CAUSES);
     }
 

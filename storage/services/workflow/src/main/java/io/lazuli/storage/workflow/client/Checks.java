@@ -1,6 +1,7 @@
 package io.lazuli.storage.workflow.client;
 
 import com.google.protobuf.StringValue;
+import io.lazuli.storage.workflow.EntityIds;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.WorkflowException;
 import io.lazuli.storage.workflow.WorkflowException.Reason;
@@ -19,10 +20,36 @@ public final class Checks {
 
     public static String id(String id) {
         text("an id", id, WorkflowLimits.MAX_ID_BYTES);
-        if (id.startsWith("@")) {
-            throw new WorkflowException(Reason.INVALID, "an id with @ in front names a durable entity, and Lazuli has none");
+        if (EntityIds.isEntity(id)) {
+            throw new WorkflowException(Reason.INVALID, "an id with @ in front names a durable entity, not a workflow");
         }
         return id;
+    }
+
+    /** Returns the id with its name in lower case. */
+    public static String entityId(String id) {
+        String normalized = EntityIds.normalized(id);
+        if (normalized.length() > WorkflowLimits.MAX_ENTITY_ID_CHARS) {
+            throw new WorkflowException(Reason.INVALID, "the id of an entity has at most " + WorkflowLimits.MAX_ENTITY_ID_CHARS
+                    + " characters, not " + normalized.length());
+        }
+        text("the id of an entity", id, Integer.MAX_VALUE);
+        if (!EntityIds.isWellFormed(id)) {
+            throw new WorkflowException(Reason.INVALID, "the id of an entity has the form @name@key, unlike '" + id + "'");
+        }
+        return normalized;
+    }
+
+    /** Returns the id of the entity with its name in lower case. */
+    static String operation(String entityId, String name, StringValue input, String requestId) {
+        name("an operation", name);
+        payload("an input", input);
+        requestId(requestId);
+        return entityId(entityId);
+    }
+
+    static void requestId(String id) {
+        atMost("the id of a request", id.getBytes(StandardCharsets.UTF_8).length, WorkflowLimits.MAX_ID_BYTES);
     }
 
     /** @param what such as {@code a signal} */

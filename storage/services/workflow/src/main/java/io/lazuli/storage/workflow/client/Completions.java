@@ -6,6 +6,8 @@ import io.lazuli.storage.workflow.WorkToken;
 import io.lazuli.storage.workflow.WorkflowException;
 import io.lazuli.storage.workflow.WorkflowException.Reason;
 import io.lazuli.storage.workflow.hub.HubRequest;
+import io.lazuli.storage.workflow.proto.Action;
+import io.lazuli.storage.workflow.proto.BatchAnswer;
 import io.lazuli.storage.workflow.proto.Command;
 import io.lazuli.storage.workflow.proto.EpisodeAnswer;
 import io.lazuli.storage.workflow.proto.HoldRequest;
@@ -34,8 +36,17 @@ public final class Completions {
 
     /** @param wanted whether the worker still waits */
     public CompletionStage<Void> complete(EpisodeAnswer answer, BooleanSupplier wanted) {
-        return send(answer.getToken(), true, wanted,
-                token -> Command.newBuilder().setAnswer(Answers.fitted(answer, token.id(), hub.hubs().hasRewindLevel())));
+        CompletionStage<EpisodeAnswer> understood = answer.getActionsList().stream().noneMatch(Action::hasEntityMessage)
+                ? CompletableFuture.completedStage(answer)
+                : HubEntities.levelReached(hub).handle((reached, tooOld) -> tooOld == null ? answer
+                        : Answers.failing(answer, Answers.INVALID_ACTION, Failures.cause(tooOld).getMessage()));
+        return understood.thenCompose(known -> send(known.getToken(), true, wanted,
+                token -> Command.newBuilder().setAnswer(Answers.fitted(known, token.id(), hub.hubs().hasRewindLevel()))));
+    }
+
+    /** The token alone says which entity it is. */
+    public CompletionStage<Void> complete(BatchAnswer answer, BooleanSupplier wanted) {
+        return send(answer.getToken(), true, wanted, token -> Command.newBuilder().setEntity(EntityAnswers.fitted(answer)));
     }
 
     /** The token alone says which activity it is. */
@@ -82,9 +93,13 @@ public final class Completions {
     private CompletionStage<Void> send(
             String text, boolean episode, BooleanSupplier wanted, Function<WorkToken, Command.Builder> command) {
         return Retries.guarded(() -> WorkToken.parse(text).filter(token -> token.isEpisode() == episode && token.execution() >= 0)
-                .map(token -> attempt(token, command.apply(token).setId(Checks.id(token.id())).build().toByteArray(), wanted,
+                .map(token -> attempt(token, addressed(command.apply(token), token.id()), wanted,
                         hub.hubs().needs.clock().nanos(), 1))
                 .orElse(CompletableFuture.completedStage(null)));
+    }
+
+    private static byte[] addressed(Command.Builder command, String id) {
+        return command.setId(command.hasEntity() ? Checks.entityId(id) : Checks.id(id)).build().toByteArray();
     }
 
     private CompletionStage<Void> attempt(WorkToken token, byte[] command, BooleanSupplier wanted, long startNanos, int number) {

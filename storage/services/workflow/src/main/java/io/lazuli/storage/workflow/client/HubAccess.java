@@ -72,7 +72,11 @@ record HubAccess(Hubs hubs, HubName name, BooleanSupplier creates) {
 
     /** Whether it has changed something. It is done once, however often it has to be sent. */
     CompletionStage<Boolean> change(Command.Builder command) {
-        long call = hubs.needs.caller().newCall();
+        return change(hubs.needs.caller().newCall(), command);
+    }
+
+    /** @param call the hub gives a repeated one its first answer, for about half a minute */
+    CompletionStage<Boolean> change(long call, Command.Builder command) {
         byte[] bytes = command.build().toByteArray();
         return atPlace(location -> change(location, call, bytes));
     }

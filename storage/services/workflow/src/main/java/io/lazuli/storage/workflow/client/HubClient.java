@@ -174,6 +174,11 @@ public final class HubClient {
                 .thenCompose(page -> hub.atPlace(place -> Listing.snapshots(hub.hubs().rows(place), page, withPayloads)));
     }
 
+    /** Its durable entities. */
+    public HubEntities entities() {
+        return new HubEntities(hub);
+    }
+
     /** Counts a selection, and acts on what was counted. */
     public Bulk bulk() {
         return new Bulk(hub);

@@ -170,6 +170,9 @@ final class SessionActor extends AbstractBehavior<SessionActor.Command> {
         BooleanSupplier fresh = freshness(delivery, sent.syncNanos());
         if (delivery.hasItem() && fresh.getAsBoolean()) {
             pass(place, delivery.getToken(), Retries.guarded(() -> sink.send(delivery.getItem(), fresh)));
+        } else if (delivery.getItem().hasBatch()) {
+            // Another worker may have got the entity while this node was paused.
+            pass(place, delivery.getToken(), CompletableFuture.completedStage(false));
         } else {
             unread.add(sent);
             readNext();
@@ -198,7 +201,8 @@ final class SessionActor extends AbstractBehavior<SessionActor.Command> {
 
     /** An episode has no side effects, so it may be late. */
     private BooleanSupplier freshness(Delivery delivery, long sinceNanos) {
-        return () -> !delivery.hasTask() || nanos() - sinceNanos < SessionNews.MAX_DELIVERY_AGE.toNanos();
+        boolean episode = !delivery.hasTask() && !delivery.getItem().hasBatch();
+        return () -> episode || nanos() - sinceNanos < SessionNews.MAX_DELIVERY_AGE.toNanos();
     }
 
     private long nanos() {

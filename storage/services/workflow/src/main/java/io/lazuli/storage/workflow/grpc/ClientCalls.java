@@ -273,7 +273,7 @@ final class ClientCalls {
                 Events.millis(to) == 0 ? Selection.END_OF_TIME : Events.floorMillis(to), idPrefix);
     }
 
-    private static int pageSize(int wanted) {
+    static int pageSize(int wanted) {
         return wanted <= 0 ? USUAL_PAGE : Math.min(wanted, Listing.MAX_PAGE);
     }
 

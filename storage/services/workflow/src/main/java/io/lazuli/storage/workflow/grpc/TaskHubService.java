@@ -8,7 +8,10 @@ import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
 import io.lazuli.storage.workflow.Right;
 import io.lazuli.storage.workflow.proto.AbandonRequest;
+import io.lazuli.storage.workflow.proto.BatchAnswer;
+import io.lazuli.storage.workflow.proto.CleanRequest;
 import io.lazuli.storage.workflow.proto.CreateHubRequest;
+import io.lazuli.storage.workflow.proto.EntitySearchRequest;
 import io.lazuli.storage.workflow.proto.EpisodeAnswer;
 import io.lazuli.storage.workflow.proto.HistoryChunk;
 import io.lazuli.storage.workflow.proto.HistoryRequest;
@@ -18,6 +21,7 @@ import io.lazuli.storage.workflow.proto.PauseRequest;
 import io.lazuli.storage.workflow.proto.PurgeRequest;
 import io.lazuli.storage.workflow.proto.QueryRequest;
 import io.lazuli.storage.workflow.proto.RestartRequest;
+import io.lazuli.storage.workflow.proto.SignalEntityRequest;
 import io.lazuli.storage.workflow.proto.SignalRequest;
 import io.lazuli.storage.workflow.proto.StartRequest;
 import io.lazuli.storage.workflow.proto.StateReply;
@@ -53,8 +57,7 @@ import java.util.function.BiFunction;
 /** Serves the methods of the Durable Task protocol on the requests of HTTP servers that share one event loop. */
 final class TaskHubService {
 
-    static final String NO_ENTITIES = "Lazuli has no durable entities; use an entity role";
-
+    private static final String NO_METHOD = "this port serves the Durable Task protocol, which has no such method here";
     /**
      * Far more than an answer may have, so that one which is too large can still be told from the others, and fail its workflow.
      */
@@ -85,8 +88,7 @@ final class TaskHubService {
         server = GrpcServer.server(context.owner(), new GrpcServerOptions().setMaxMessageSize(MAX_MESSAGE_BYTES)
                 .removeEnabledProtocol(GrpcProtocol.WEB).removeEnabledProtocol(GrpcProtocol.WEB_TEXT)
                 .removeEnabledProtocol(GrpcProtocol.TRANSCODING));
-        server.callHandler(request ->
-                Call.refuse(request, new CallException(GrpcStatus.UNIMPLEMENTED, whyNot(request.methodName()))));
+        server.callHandler(request -> Call.refuse(request, new CallException(GrpcStatus.UNIMPLEMENTED, NO_METHOD)));
         addClientMethods(new ClientCalls(gate.hubs(), gate.clock(), memory));
         addWorkerMethods();
     }
@@ -146,6 +148,10 @@ final class TaskHubService {
         unary("QueryInstances", Right.READ, QueryRequest.parser(), client::query);
         unary("ListInstanceIds", Right.READ, IdsRequest.parser(), client::listIds);
         unary("PurgeInstances", Right.WRITE, PurgeRequest.parser(), client::purge);
+        unary("SignalEntity", Right.WRITE, SignalEntityRequest.parser(), EntityClientCalls::signal);
+        unary("GetEntity", Right.READ, StateRequest.parser(), EntityClientCalls::get);
+        unary("QueryEntities", Right.READ, EntitySearchRequest.parser(), EntityClientCalls::query);
+        unary("CleanEntityStorage", Right.WRITE, CleanRequest.parser(), EntityClientCalls::clean);
         unary("CreateTaskHub", Right.MANAGE, CreateHubRequest.parser(), client::createHub);
         unary("DeleteTaskHub", Right.MANAGE, Nothing.parser(), client::deleteHub);
         // Workers stream histories too, so the right depends on the request.
@@ -166,13 +172,10 @@ final class TaskHubService {
                 (Call<WorkItem> call, WorkRequest request) -> WorkStream.open(call, request, () -> requireToken(call)));
         unary("CompleteOrchestratorTask", Right.WORK, EpisodeAnswer.parser(), WorkerCalls::completeEpisode);
         unary("CompleteActivityTask", Right.WORK, TaskAnswer.parser(), WorkerCalls::completeTask);
+        unary("CompleteEntityTask", Right.WORK, BatchAnswer.parser(), WorkerCalls::completeBatch);
+        unary("AbandonTaskEntityWorkItem", Right.WORK, AbandonRequest.parser(), WorkerCalls::abandon);
         unary("AbandonTaskOrchestratorWorkItem", Right.WORK, AbandonRequest.parser(), WorkerCalls::abandon);
         unary("AbandonTaskActivityWorkItem", Right.WORK, AbandonRequest.parser(), WorkerCalls::abandon);
-    }
-
-    private static String whyNot(String method) {
-        return method.contains("Entit") ? NO_ENTITIES
-                : "this port serves the Durable Task protocol, which has no such method here";
     }
 
     private <Q extends Message, A extends MessageLite> void unary(

@@ -1,10 +1,13 @@
 package io.lazuli.storage.workflow.grpc;
 
+import com.google.protobuf.Duration;
+import io.lazuli.storage.workflow.EntityIds;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.WorkflowException;
 import io.lazuli.storage.workflow.WorkflowLimits;
 import io.lazuli.storage.workflow.client.WorkerSession;
 import io.lazuli.storage.workflow.hub.WorkerProfile;
+import io.lazuli.storage.workflow.proto.EntityParameters;
 import io.lazuli.storage.workflow.proto.EpisodeRequest;
 import io.lazuli.storage.workflow.proto.WorkFilter;
 import io.lazuli.storage.workflow.proto.WorkItem;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The stream on which one worker gets its items. Its session lasts as long as it does. For the port's event loop. */
@@ -26,6 +30,7 @@ final class WorkStream implements WorkerSession.Sink {
     private static final long LATE_ANSWER_MILLIS = 600_000;
     /** The window of a worker that names none, as those for Java and JavaScript. */
     private static final int USUAL_EPISODES = 64;
+    private static final int USUAL_BATCHES = 128;
     private static final int USUAL_TASKS = 128;
     /** The Java SDK runs one item after the other, so what it gets beyond a few would only wait. */
     private static final int ITEMS_OF_JAVA = 8;
@@ -33,6 +38,8 @@ final class WorkStream implements WorkerSession.Sink {
     /** The start of its user agent. It lifts the limit that gRPC has for messages. */
     private static final String JAVASCRIPT_SDK = "durabletask-js";
     private static final WorkItem PING = WorkItem.newBuilder().setPing(Events.NOTHING).build();
+    private static final EntityParameters NO_REORDERING =
+            EntityParameters.newBuilder().setReorderWindow(Duration.getDefaultInstance()).build();
 
     private final Call<WorkItem> call;
     private final WorkerProfile profile;
@@ -62,23 +69,30 @@ final class WorkStream implements WorkerSession.Sink {
     }
 
     static WorkerProfile profileOf(WorkRequest request, String address, String userAgent) {
-        List<WorkerProfile.Filter> filters = Stream.concat(
+        List<WorkerProfile.Filter> filters = Stream.of(
                 request.getFilters().getWorkflowsList().stream().map(filter -> filterOf(true, filter)),
-                request.getFilters().getTasksList().stream().map(filter -> filterOf(false, filter))).toList();
+                request.getFilters().getTasksList().stream().map(filter -> filterOf(false, filter)),
+                request.getFilters().getEntitiesList().stream()
+                        .map(filter -> new WorkerProfile.Filter(true, EntityIds.normalized(filter.getName()), List.of())))
+                .flatMap(Function.identity()).toList();
         if (filters.size() > WorkerProfile.MAX_FILTERS
                 || request.getFilters().getSerializedSize() > WorkflowLimits.MAX_DETAIL_BYTES) {
             throw new CallException(GrpcStatus.RESOURCE_EXHAUSTED,
                     "a worker has at most " + WorkerProfile.MAX_FILTERS + " filters of "
                     + WorkflowLimits.MAX_DETAIL_BYTES + " bytes together");
         }
-        if (filters.isEmpty() && request.getFilters().getEntitiesCount() > 0) {
-            throw new CallException(GrpcStatus.UNIMPLEMENTED, TaskHubService.NO_ENTITIES);
-        }
         boolean java = userAgent.contains("grpc-java");
         return new WorkerProfile(address, filters, window(request.getMaxEpisodes(), java ? ITEMS_OF_JAVA : USUAL_EPISODES),
                 window(request.getMaxTasks(), java ? ITEMS_OF_JAVA : USUAL_TASKS),
                 request.getCapabilitiesList().contains(HISTORY_STREAMING), java, "",
-                userAgent.startsWith(JAVASCRIPT_SDK), true, "");
+                userAgent.startsWith(JAVASCRIPT_SDK), true, "",
+                hasEntities(request, userAgent) ? window(request.getMaxBatches(), USUAL_BATCHES) : 0);
+    }
+
+    /** The SDKs for Go and Java 1.5.0 would drop a batch. Unlike those for .NET and Python, they name no window. */
+    private static boolean hasEntities(WorkRequest request, String userAgent) {
+        return request.getMaxBatches() > 0 || request.getMaxEpisodes() > 0 || request.getFilters().getEntitiesCount() > 0
+                || userAgent.startsWith(JAVASCRIPT_SDK);
     }
 
     private static WorkerProfile.Filter filterOf(boolean workflow, WorkFilter filter) {
@@ -138,7 +152,8 @@ final class WorkStream implements WorkerSession.Sink {
         if (!item.hasEpisode()) {
             return item;
         }
-        EpisodeRequest.Builder episode = item.getEpisode().toBuilder().clearShowsSentSignals().clearPast();
+        EpisodeRequest.Builder episode = item.getEpisode().toBuilder().clearShowsSentSignals().clearPast()
+                .setEntityParameters(NO_REORDERING);
         if (profile.streamsHistory() && item.getSerializedSize() > WorkflowLimits.MAX_ITEM_BYTES) {
             episode.setPastIsStreamed(true);
         } else {

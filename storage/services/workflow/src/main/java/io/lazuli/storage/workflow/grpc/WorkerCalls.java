@@ -3,9 +3,11 @@ package io.lazuli.storage.workflow.grpc;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.WorkToken;
 import io.lazuli.storage.workflow.proto.AbandonRequest;
+import io.lazuli.storage.workflow.proto.BatchAnswer;
 import io.lazuli.storage.workflow.proto.EpisodeAnswer;
 import io.lazuli.storage.workflow.proto.Nothing;
 import io.lazuli.storage.workflow.proto.TaskAnswer;
+import io.vertx.grpc.common.GrpcStatus;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,6 +34,15 @@ final class WorkerCalls {
     static CompletionStage<Nothing> completeTask(Call<Nothing> call, TaskAnswer answer) {
         return complete(call, answer.getToken(), answer.getId(), answer.getTaskId(),
                 token -> call.hub.completions().complete(answer.toBuilder().setToken(token).build(), call::isOpen));
+    }
+
+    /** Such an answer names no entity, so it needs its token. */
+    static CompletionStage<Nothing> completeBatch(Call<Nothing> call, BatchAnswer answer) {
+        if (answer.getToken().isEmpty()) {
+            throw new CallException(GrpcStatus.INVALID_ARGUMENT, "the answer for an entity needs the token of its work item");
+        }
+        return complete(call, answer.getToken(), "", WorkToken.EPISODE,
+                token -> call.hub.completions().complete(answer, call::isOpen));
     }
 
     static CompletionStage<Nothing> abandon(Call<Nothing> call, AbandonRequest request) {

@@ -11,11 +11,13 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
@@ -56,7 +58,8 @@ final class Backlog {
     private final long hub;
     private final long epoch;
     private final NavigableMap<Work.Key, Work> open = new TreeMap<>();
-    private final Map<Lane.Key, Lane> lanes = new HashMap<>();
+    /** A new worker meets the oldest first. */
+    private final Map<Lane.Key, Lane> lanes = new LinkedHashMap<>();
     /** Those with waiting work and a worker. They take turns. */
     private final SequencedSet<Lane> active = new LinkedHashSet<>();
     private final NavigableSet<Work> delayed =
@@ -67,7 +70,9 @@ final class Backlog {
     private Reserved reserved = Reserved.NOTHING;
     private HubSettings settings = HubSettings.getDefaultInstance();
     private long cachedTaskBytes;
+    /** With the batches. */
     private int episodes;
+    private int batches;
     private long tick;
     private long lastNumber;
 
@@ -77,8 +82,13 @@ final class Backlog {
         this.epoch = epoch;
     }
 
+    /** Of workflows. */
     int episodes() {
-        return episodes;
+        return episodes - batches;
+    }
+
+    int batches() {
+        return batches;
     }
 
     int tasks() {
@@ -146,6 +156,11 @@ final class Backlog {
         delay(add(new Work(key, task), Lane.Key.of(task)), ADOPTION_TICKS);
     }
 
+    /** Removes the episode of a workflow or the batch of an entity, if one is open. */
+    void removeEpisode(String id) {
+        Optional.ofNullable(find(id, WorkToken.EPISODE)).ifPresent(this::remove);
+    }
+
     void remove(Work work) {
         endLease(work);
         takeRequest(work);
@@ -154,6 +169,7 @@ final class Backlog {
         leaveLane(work);
         open.remove(work.key);
         episodes -= work.isEpisode() ? 1 : 0;
+        batches -= work.isBatch() ? 1 : 0;
     }
 
     /** Leases the next waiting work that a worker has room for. Null if there is none. */
@@ -200,8 +216,19 @@ final class Backlog {
         }
     }
 
-    /** The worker has dropped the run that the episode was to continue. That delivery does not count. */
-    void releaseUncached(Lease lease) {
+    /** The worker lacks the entity of this batch, and gets no more of that name. */
+    void releaseUnknown(Lease lease) {
+        if (lease.worker.unknownEntities.size() >= WorkerProfile.MAX_FILTERS) {
+            release(lease, true);
+            return;
+        }
+        lease.worker.unknownEntities.add(lease.work.lane.key.name());
+        requeue(lease);
+        findWorkers(lease.work.lane);
+    }
+
+    /** The work is offered again at once, and this delivery does not count. */
+    void requeue(Lease lease) {
         Work work = lease.work;
         endLease(work);
         work.deliveries--;
@@ -242,7 +269,8 @@ final class Backlog {
     }
 
     boolean serves(Worker worker, Lane.Key lane) {
-        return worker.profile.serves(lane, reserved, settings.getMaxItemMib());
+        return worker.profile.serves(lane, reserved, settings.getMaxItemMib())
+                && !(lane.entities() && worker.unknownEntities.contains(lane.name()));
     }
 
     boolean takes(ActorRef<SessionNews> session) {
@@ -297,7 +325,7 @@ final class Backlog {
     }
 
     HubReply.Overview overview(boolean paused) {
-        return new HubReply.Overview(paused, workers.size(), episodes, tasks(), lanes.values().stream().map(Lane::view)
+        return new HubReply.Overview(paused, workers.size(), episodes(), tasks(), lanes.values().stream().map(Lane::view)
                 .sorted(Comparator.comparingLong(lane -> lane.oldestMillis() == 0 ? Long.MAX_VALUE : lane.oldestMillis()))
                 .limit(HubReply.Overview.MAX_LANES).toList());
     }
@@ -318,7 +346,11 @@ final class Backlog {
         long age = tick - lease.sentTick;
         // The Java SDK runs one item after the other, so its episodes wait behind its activities.
         boolean queued = lease.worker.profile.loneSignals() && lease.worker.leases.size() > lease.worker.episodes;
-        return age > ARRIVAL_TICKS && !held.contains(lease.token) || age > EPISODE_TICKS && lease.work.isEpisode() && !queued;
+        // An operation may take long. But an old SDK drops a batch without a word.
+        boolean overdue = lease.work.isBatch()
+                ? !lease.worker.knowsBatches() && age / lease.work.deliveries > EPISODE_TICKS
+                : lease.work.isEpisode() && age > EPISODE_TICKS;
+        return (age > ARRIVAL_TICKS && !held.contains(lease.token)) || (overdue && !queued);
     }
 
     /** An activity that a former writer has handed out, or that was taken from a silent worker, goes on where it runs. */
@@ -358,6 +390,7 @@ final class Backlog {
         work.lastWorker = worker.number;
         worker.leases.put(token, lease);
         worker.episodes += work.isEpisode() ? 1 : 0;
+        worker.batches += work.isBatch() ? 1 : 0;
         worker.process.suspects += work.lane.key.suspect() ? 1 : 0;
         if (!work.isEpisode() && !worker.profile.isRole() && work.startedMillis == 0) {
             work.startedMillis = nowMillis;
@@ -373,6 +406,7 @@ final class Backlog {
             weigh(lease, 0);
             lease.worker.leases.remove(lease.token);
             lease.worker.episodes -= work.isEpisode() ? 1 : 0;
+            lease.worker.batches -= work.isBatch() ? 1 : 0;
             lease.worker.process.suspects -= work.lane.key.suspect() ? 1 : 0;
             work.lease = null;
         }
@@ -381,6 +415,7 @@ final class Backlog {
     private Work add(Work work, Lane.Key lane) {
         open.put(work.key, work);
         episodes += work.isEpisode() ? 1 : 0;
+        batches += work.isBatch() ? 1 : 0;
         joinLane(work, lane);
         return work;
     }

@@ -45,6 +45,9 @@ final class Commands {
         if (command.hasStart()) {
             return start(change, command, mailed);
         }
+        if (command.hasLockAcquired()) {
+            return CriticalSections.acquired(change, command.getLockAcquired());
+        }
         if (change.head == null) {
             return command.hasPurge() || command.hasOutcome() || command.hasAnswer() || command.hasHold() || command.hasCrashed()
                     || command.hasTerminateChildOf() ? HubReply.UNCHANGED : noWorkflow(change.id);
@@ -65,7 +68,7 @@ final class Commands {
             case BEGIN -> begin(change);
             case CRASHED -> Crashes.apply(change, command.getCrashed());
             case TERMINATE_CHILD_OF -> terminateChild(change, command.getTerminateChildOf());
-            case START, REWIND, REJOIN, FIND_CHILDREN, KIND_NOT_SET ->
+            case START, REWIND, REJOIN, FIND_CHILDREN, LOCK_ACQUIRED, ENTITY, KIND_NOT_SET ->
                     new HubReply.Rejected(Reason.INVALID, "this node does not know the command");
         };
     }

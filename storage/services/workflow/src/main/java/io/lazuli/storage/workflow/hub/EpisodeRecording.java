@@ -58,8 +58,8 @@ final class EpisodeRecording {
         if (lease == null || !lease.work.isEpisode() || lease.startedMillis == 0) {
             return HubReply.UNCHANGED;
         }
-        if (change.hub.backlog.tasks() >= WorkflowLimits.MAX_OPEN_TASKS
-                && answer.getActionsList().stream().anyMatch(Action::hasTask)) {
+        if (EntityMessages.mustWait(change, lease, answer) || (change.hub.backlog.tasks() >= WorkflowLimits.MAX_OPEN_TASKS
+                && answer.getActionsList().stream().anyMatch(Action::hasTask))) {
             change.hub.backlog.release(lease, true);
             return HubReply.UNCHANGED;
         }
@@ -82,7 +82,7 @@ final class EpisodeRecording {
         setCustomStatus(answer.getCustomStatus().getValueBytes());
         List<Action> actions = answer.getActionsList().stream().filter(this::counts).toList();
         List<Event> events = actions.stream().map(this::eventOf).toList();
-        Optional<String> excess = excess(actions, events);
+        Optional<String> excess = excess(actions, events).or(() -> EntityMessages.excess(change, events));
         if (excess.isPresent()) {
             change.exceedLimit(excess.get());
             return;
@@ -117,13 +117,14 @@ final class EpisodeRecording {
             case TASK, TIMER -> ending.isEmpty();
             // A replay that fails halfway leaves actions in its answer that the history has.
             case CHILD -> ending.isEmpty() || action.getId() >= head.getChildrenBelow();
-            case SIGNAL -> action.getId() >= head.getSentBelow();
-            case END, TERMINATE, ENTITY_MESSAGE, KIND_NOT_SET -> false;
+            case SIGNAL, ENTITY_MESSAGE -> action.getId() >= head.getSentBelow();
+            case END, TERMINATE, KIND_NOT_SET -> false;
         };
     }
 
     private Optional<String> excess(List<Action> actions, List<Event> events) {
-        if (actions.stream().anyMatch(Action::hasChild) && rowBytes() > WorkflowLimits.MAX_COMMAND_BYTES) {
+        if (actions.stream().anyMatch(action -> action.hasChild() || action.hasEntityMessage())
+                && rowBytes() > WorkflowLimits.MAX_COMMAND_BYTES) {
             return Optional.of("all that one episode schedules has at most " + WorkflowLimits.MAX_COMMAND_BYTES
                     + " bytes with the ids and names that its children get, not " + rowBytes());
         }
@@ -135,7 +136,7 @@ final class EpisodeRecording {
         if (repeated.isPresent()) {
             return Optional.of("each step needs an id of its own, but the worker has used " + repeated.get().getId() + " twice");
         }
-        long more = actions.stream().filter(action -> !action.hasSignal()).count();
+        long more = events.stream().filter(event -> !Events.isOneWay(event)).count();
         int free = WorkflowLimits.MAX_OPEN_STEPS + (head.getOverLimit() ? COMPENSATING_STEPS : 0) - change.workflow.steps.size();
         // The activities of one workflow are counted one by one, so that is done last.
         if (more > 0 && more + change.hub.backlog.tasks() > free && more + change.hub.backlog.tasksOf(change.id).size() > free) {
@@ -150,11 +151,15 @@ final class EpisodeRecording {
         int parentBytes = parentInfo(WorkflowLimits.MAX_HISTORY_EVENTS).getSerializedSize();
         return head.getCustomStatusBytes() + answer.getActionsList().stream().mapToLong(action ->
                 ActionSizes.bytesOf(action, idBytes)
+                        + (action.getEntityMessage().hasCall() ? head.getExecutionIdBytes().size() : 0)
                         + (action.hasChild() ? parentBytes + action.getChild().getIdBytes().size() : 0)).sum();
     }
 
     private Event eventOf(Action action) {
         Event.Builder event = Events.at(change.nowMillis).setId(action.getId());
+        if (action.hasEntityMessage()) {
+            return EntityMessages.eventOf(event, action.getEntityMessage());
+        }
         if (action.hasTask()) {
             event.setTaskScheduled(Events.scheduled(action.getTask()));
         } else if (action.hasTimer()) {
@@ -204,6 +209,10 @@ final class EpisodeRecording {
             case TASK_SCHEDULED -> change.openTask(event, row);
             case TIMER_CREATED -> beginTimer(event);
             case CHILD_CREATED -> beginChild(event);
+            case ENTITY_SIGNALED, ENTITY_CALLED, LOCK_REQUESTED, UNLOCK_SENT -> {
+                EntityMessages.send(change, event);
+                head.setSentBelow(Math.max(head.getSentBelow(), event.getId() + 1));
+            }
             default -> {
                 SignalSent sent = event.getSignalSent();
                 Signal.Builder signal = Signal.newBuilder().setName(sent.getName());

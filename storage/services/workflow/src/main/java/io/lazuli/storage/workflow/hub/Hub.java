@@ -8,7 +8,6 @@ import io.lazuli.storage.partition.writer.PartitionOpening;
 import io.lazuli.storage.partition.writer.Turns;
 import io.lazuli.storage.store.Claim;
 import io.lazuli.storage.store.ReadPoint;
-import io.lazuli.storage.store.RowPage;
 import io.lazuli.storage.store.RowStore;
 import io.lazuli.storage.workflow.WorkflowException.Reason;
 import io.lazuli.storage.workflow.directory.HubDirectory;
@@ -42,6 +41,7 @@ public final class Hub implements PartitionOpening.Kind<HubCommand, HubRequest, 
     public static final long MAX_WAIT_MILLIS = Waiters.MAX_WAIT_MILLIS;
 
     static final int MAX_PENDING_REQUESTS = 8_192;
+    static final HubReply BUSY = new HubReply.Refused(StorageErrorCode.SERVER_BUSY, false);
     static final HubReply ENDING = new HubReply.Refused(StorageErrorCode.SERVER_BUSY, true);
 
     private static final PartitionOpening.Limits LIMITS = new PartitionOpening.Limits(MAX_PENDING_REQUESTS, 100, 2_000);
@@ -62,13 +62,8 @@ public final class Hub implements PartitionOpening.Kind<HubCommand, HubRequest, 
 
     record TurnSettled(long epoch, Turns.Turn<HubReply> turn, ReadPoint at, Throwable error) implements Result {}
 
-    record Loaded(long epoch, Workflow workflow, Throwable error) implements Result {}
-
-    record Refilled(long epoch, Mailbox mailbox, RowPage page, Throwable error) implements Result {}
-
-    record HeadsRead(long epoch, RowPage page, Throwable error) implements Result {}
-
-    record LookedUp(long epoch, Lookups.Job job, Lookup.Result found, Throwable error) implements Result {}
+    /** @param take uses the rows, within the actor */
+    record ReadEnded(long epoch, Runnable take, Throwable error) implements Result {}
 
     /** @param named also if the directory could not be read */
     record Checked(long epoch, boolean named) implements Result {}

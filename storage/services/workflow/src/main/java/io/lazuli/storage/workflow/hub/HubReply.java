@@ -28,7 +28,10 @@ public sealed interface HubReply extends WireMessage {
     /** The directory does not name this partition. */
     record Gone() implements HubReply {}
 
-    /** @param lanes those with the oldest work, at most {@value #MAX_LANES} */
+    /**
+     * @param openEpisodes without the batches of entities
+     * @param lanes those with the oldest work, at most {@value #MAX_LANES}
+     */
     record Overview(boolean paused, int workers, int openEpisodes, int openTasks, List<LaneView> lanes) implements HubReply {
 
         public static final int MAX_LANES = 200;
@@ -42,9 +45,17 @@ public sealed interface HubReply extends WireMessage {
      * @param served whether a connected worker could take it
      * @param open all of it, with what is out
      * @param oldestMillis since when the next in line is open; 0 if none waits
+     * @param entities whether the episodes are batches of entities. The name then has an @ in front
      */
     record LaneView(boolean episodes, String name, String version, boolean large, boolean held, boolean served, int open,
-            long oldestMillis) {}
+            long oldestMillis, boolean entities) {
+
+        /** Of workflows or activities. */
+        public LaneView(boolean episodes, String name, String version, boolean large, boolean held, boolean served, int open,
+                long oldestMillis) {
+            this(episodes, name, version, large, held, served, open, oldestMillis, false);
+        }
+    }
 
     record OpenWork(boolean paused, List<WorkView> items) implements HubReply {}
 

@@ -7,7 +7,9 @@ import io.lazuli.storage.partition.writer.SealedBatch;
 import io.lazuli.storage.partition.writer.UsageCounter;
 import io.lazuli.storage.store.Increment;
 import io.lazuli.storage.workflow.Events;
+import io.lazuli.storage.workflow.WorkflowLimits;
 import io.lazuli.storage.workflow.proto.Command;
+import io.lazuli.storage.workflow.proto.EntityCounts;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.OpenEpisode;
 import io.lazuli.storage.workflow.proto.OpenTask;
@@ -19,6 +21,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
@@ -34,6 +37,8 @@ final class HubState {
     private static final long MAX_BELIEVED_JUMP_MILLIS = TimeUnit.DAYS.toMillis(30);
     /** More rows are deleted as a range. Few are not, because each deleted range slows down reads until a compaction. */
     private static final int MAX_SINGLE_DELETES = 256;
+    /** With their backoff they take about a minute. */
+    private static final int MAX_THROTTLED_DELIVERIES = 10;
 
     final Backlog backlog;
     final Mailbox mail = new Mailbox(HubRows.MAIL);
@@ -104,6 +109,28 @@ final class HubState {
         return HexFormat.of().toHexDigits(random.nextLong()) + HexFormat.of().toHexDigits(random.nextLong());
     }
 
+    /** The SDK for .NET parses the id of each operation in this form. */
+    String randomGuid() {
+        return new UUID(random.nextLong(), random.nextLong()).toString();
+    }
+
+    /** The hub now has forms of {@link FormatLevel#DURABLE_ENTITIES}, which its backups must tell. */
+    void noteEntities() {
+        if (!header.hasEntities()) {
+            header.setEntities(EntityCounts.getDefaultInstance());
+        }
+    }
+
+    boolean hasTooManyOperations() {
+        return header.getEntitiesOrBuilder().getWaitingOperations() >= WorkflowLimits.MAX_WAITING_OPERATIONS
+                || backlog.batches() >= WorkflowLimits.MAX_WAITING_ENTITIES;
+    }
+
+    /** Whether an answer that adds operations has to wait. It does not wait for good, since others may depend on it. */
+    boolean throttles(Lease lease) {
+        return hasTooManyOperations() && lease.work.deliveries <= MAX_THROTTLED_DELIVERIES;
+    }
+
     void send(Command.Builder command) {
         post(HubRows.mail(HubRows.MAIL, 0, nextNumber()), command.build());
     }
@@ -126,8 +153,12 @@ final class HubState {
         long nowMillis = clock.epochMillis();
         long settledMillis = clock.settledMillis();
         boolean doubtful = settledMillis > 0 && nowMillis - settledMillis > MAX_BELIEVED_JUMP_MILLIS;
+        if (!doubtful) {
+            // Overdue mail keeps the order of its times, as after a pause.
+            return (mail.earliestMillis() < longMail.earliestMillis() ? mail : longMail).takeDue(nowMillis);
+        }
         Mailbox.Mail next = mail.takeDue(nowMillis);
-        return next != null ? next : longMail.takeDue(doubtful ? settledMillis : nowMillis);
+        return next != null ? next : longMail.takeDue(settledMillis);
     }
 
     /** Deletes the rows of the numbers from the first on, up to the second. */

@@ -15,17 +15,20 @@ final class Lane {
     /**
      * @param largeMib the size of items beyond the default of gRPC; otherwise 0
      * @param suspect whether the activities have seen so many crashes that each is tried alone
+     * @param entities whether the episodes are batches of entities
      */
-    record Key(boolean episodes, String name, String version, int largeMib, List<String> heldBy, boolean suspect) {
+    record Key(boolean episodes, String name, String version, int largeMib, List<String> heldBy, boolean suspect,
+            boolean entities) {
 
         /** A row does not tell how large it is. The first delivery finds that out. */
         static Key of(OpenEpisode episode) {
             int largeMib = episode.getLarge() ? Math.max(episode.getLargeMib(), WorkflowLimits.DEFAULT_ITEM_MIB + 1) : 0;
-            return new Key(true, episode.getName(), episode.getVersion(), largeMib, List.copyOf(episode.getHeldByList()), false);
+            return new Key(true, episode.getName(), episode.getVersion(), largeMib, List.copyOf(episode.getHeldByList()), false,
+                    episode.getEntity());
         }
 
         static Key of(OpenTask task) {
-            return new Key(false, task.getName(), task.getVersion(), 0, List.of(), Crashes.isSuspect(task.getCrashes()));
+            return new Key(false, task.getName(), task.getVersion(), 0, List.of(), Crashes.isSuspect(task.getCrashes()), false);
         }
 
         boolean large() {
@@ -50,9 +53,12 @@ final class Lane {
         if (key.suspect) {
             return idleIsolatedWorker();
         }
+        // A worker without filters may lack the entity.
+        boolean onlyNaming = key.entities && workers.stream().anyMatch(Worker::hasFilters);
         Worker best = null;
         for (Worker worker : workers) {
-            if (worker.hasRoomFor(work) && (best == null || worker.loadFor(work) < best.loadFor(work))) {
+            if ((!onlyNaming || worker.hasFilters()) && worker.hasRoomFor(work)
+                    && (best == null || worker.loadFor(work) < best.loadFor(work))) {
                 best = worker;
             }
         }
@@ -61,7 +67,7 @@ final class Lane {
 
     HubReply.LaneView view() {
         return new HubReply.LaneView(key.episodes, key.name, key.version, key.large(), !key.heldBy.isEmpty(), !workers.isEmpty(),
-                open, waiting.isEmpty() ? 0 : waiting.getFirst().sinceMillis);
+                open, waiting.isEmpty() ? 0 : waiting.getFirst().sinceMillis, key.entities);
     }
 
     /** One process at a time is emptied, so the others go on with the rest of the work. */

@@ -16,6 +16,8 @@ final class Lease {
     long startedMillis;
     /** Of a suspect: whether the process of its worker has no other work. That is not known of one that was adopted. */
     boolean alone;
+    /** Of an entity. It is null until the item is made. */
+    OperationBatch.Taken batch;
 
     Lease(Work work, Worker worker, String token, long sinceMillis) {
         this.work = work;

@@ -70,6 +70,11 @@ final class Mailbox {
         return mail;
     }
 
+    /** When the first mail is due. While that is not read yet, it counts as the earliest timer. */
+    long earliestMillis() {
+        return !window.isEmpty() ? HubRows.millisOf(window.firstKey()) : horizon == null ? Long.MAX_VALUE : 1;
+    }
+
     /** How many are taken and not yet removed. */
     int inDelivery() {
         return taken.size();

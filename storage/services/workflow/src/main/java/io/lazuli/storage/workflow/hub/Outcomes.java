@@ -11,7 +11,7 @@ import io.lazuli.storage.workflow.proto.Status;
 import io.lazuli.storage.workflow.rows.HubRows;
 import java.time.Duration;
 
-/** Takes the results of activities and children, and timers that have fired. */
+/** Takes the results of activities, children and calls of entities, and timers that have fired. */
 final class Outcomes {
 
     /** Beyond so many bytes, a workflow that compensates keeps the rest of its reserve for small events. */
@@ -25,7 +25,7 @@ final class Outcomes {
 
     /** A step that has succeeded never runs again, even if the workflow was rewound while it ran. */
     static boolean isOfThisRound(HeadOrBuilder head, Command command) {
-        return Events.isSuccess(command.getOutcome()) && head.getRewoundFrom() != 0
+        return survivesRewind(command.getOutcome()) && head.getRewoundFrom() != 0
                 && command.getExecution() >= head.getRewoundFrom() && command.getExecution() <= head.getExecution();
     }
 
@@ -61,6 +61,11 @@ final class Outcomes {
                 .setMessage("it has not ended within the hub's step timeout of " + Duration.ofMillis(timeoutMillis)).build());
     }
 
+    /** An entity answers each call once, so even its failure must not be lost. */
+    private static boolean survivesRewind(Event outcome) {
+        return Events.isSuccess(outcome) || outcome.hasEntityFailed();
+    }
+
     /** False if the step was not open. */
     private static boolean close(Transition change, Event outcome, int step) {
         if (!outcome.hasTaskCompleted() && !outcome.hasTaskFailed()) {
@@ -77,7 +82,7 @@ final class Outcomes {
     /** The inbox of a failed workflow takes the results of what still ran. A rewind drops those that are repeated. */
     private static HubReply keepForRewind(Transition change, Event outcome) {
         Event event = Events.at(change.nowMillis).mergeFrom(outcome).build();
-        if (change.head.getStatus() != Status.FAILED || !Events.isSuccess(outcome) || !change.hub.hasRewindLevel()) {
+        if (change.head.getStatus() != Status.FAILED || !survivesRewind(outcome) || !change.hub.hasRewindLevel()) {
             return HubReply.UNCHANGED;
         }
         if (change.historyExcess(1, Events.bytesOf(event)).isPresent()) {

@@ -47,6 +47,10 @@ final class PastActions {
     long lastDecisionAt;
     /** How many rows of episodes there are up to the last action. */
     int rows;
+    /** The actions that were made within a critical section, by their ids. */
+    final Set<Integer> underLock = new HashSet<>();
+    /** Whether a section was open in the last episode. */
+    boolean endedUnderLock;
 
     private final HistoryRows history;
     private final boolean ofRole;
@@ -57,6 +61,7 @@ final class PastActions {
     private final Map<Call, Deque<Unanswered>> unanswered = new HashMap<>();
     /** As {@link #lastDecisionAt}, without timers. */
     private long lastEffectAt;
+    private boolean locked;
 
     PastActions(HistoryRows history, boolean ofRole) {
         this.history = history;
@@ -71,6 +76,7 @@ final class PastActions {
             if (row.getStartedMillis() != 0) {
                 failedEpisodes.add(take(seenTo, row.getTakenTo()));
                 seenTo = row.getTakenTo();
+                endedUnderLock = locked;
             }
             for (Event event : row.getEventsList().stream().filter(Events::isAction).toList()) {
                 add(new RewindPlan.Taken(event, number, seenTo), !event.hasTimerCreated() ? repeats(event)
@@ -94,7 +100,7 @@ final class PastActions {
     }
 
     static boolean fails(Event event) {
-        return event.hasTaskFailed() || event.hasChildFailed();
+        return event.hasTaskFailed() || event.hasChildFailed() || event.hasEntityFailed();
     }
 
     /** Whether a role makes no further attempt after this failure. */
@@ -103,6 +109,9 @@ final class PastActions {
     }
 
     static String nameOf(Event call) {
+        if (call.hasEntityCalled()) {
+            return call.getEntityCalled().getTarget().getValue() + " " + call.getEntityCalled().getOperation();
+        }
         return call.hasTaskScheduled() ? call.getTaskScheduled().getName() : call.getChildCreated().getName();
     }
 
@@ -123,7 +132,7 @@ final class PastActions {
 
     /** Notes the failure that the action answers. A call that an SDK repeats after other effects is no mere retry. */
     private boolean repeats(Event action) {
-        Deque<Unanswered> failures = action.hasSignalSent() ? null : unanswered.get(callOf(action));
+        Deque<Unanswered> failures = Events.isOneWay(action) ? null : unanswered.get(callOf(action));
         if (failures == null || failures.isEmpty()) {
             return false;
         }
@@ -139,6 +148,11 @@ final class PastActions {
     private void add(RewindPlan.Taken action, boolean retry) {
         all.put(action.event().getId(), action);
         firstAttemptAt.putIfAbsent(action.event().getId(), action.seenTo());
+        locked = action.event().hasLockRequested() || (locked && !action.event().hasUnlockSent());
+        if (locked) {
+            underLock.add(action.event().getId());
+            endedUnderLock = true;
+        }
         rows = action.row() + 1;
         lastActionAt = action.seenTo();
         lastDecisionAt = retry ? lastDecisionAt : action.seenTo();
@@ -149,8 +163,8 @@ final class PastActions {
         if (ofRole) {
             return new Call("", action.getTaskScheduled().getTagsOrDefault(FIRST_STEP_TAG, Integer.toString(action.getId())));
         }
-        StringValue input =
-                action.hasTaskScheduled() ? action.getTaskScheduled().getInput() : action.getChildCreated().getInput();
+        StringValue input = action.hasEntityCalled() ? action.getEntityCalled().getInput()
+                : action.hasTaskScheduled() ? action.getTaskScheduled().getInput() : action.getChildCreated().getInput();
         return new Call(nameOf(action), input.getValue());
     }
 }

@@ -52,6 +52,10 @@ public final class RewindPlan {
     final List<Taken> timeouts = new ArrayList<>();
     /** Activities that never got an outcome, and that the code may have given up. They fail instead of running. */
     final List<Taken> givenUp = new ArrayList<>();
+    /** Calls of entities that have failed, and are sent again. */
+    final List<Taken> repeatedCalls = new ArrayList<>();
+    /** Calls that their entities have yet to answer. */
+    final List<Taken> awaitedCalls = new ArrayList<>();
 
     private final List<Rejoined> children = new ArrayList<>();
     private final PastActions actions;
@@ -78,9 +82,9 @@ public final class RewindPlan {
                 failedNames.computeIfAbsent(messageOf(event), first -> new HashSet<>()).add(PastActions.nameOf(call.event));
             }
         });
-        actions.all.values().stream().filter(action -> !action.event.hasSignalSent()).forEach(this::decide);
-        long lastRepeated = Stream.concat(tasks.stream(), children.stream().filter(Rejoined::rewinds).map(Rejoined::created))
-                .mapToLong(this::firstOutcomeOf).max().orElse(Long.MIN_VALUE);
+        actions.all.values().stream().filter(action -> !Events.isOneWay(action.event) && !action.event.hasLockRequested())
+                .forEach(this::decide);
+        long lastRepeated = repeated().mapToLong(this::firstOutcomeOf).max().orElse(Long.MIN_VALUE);
         history.incoming().tailMap(actions.lastActionAt).forEach((number, event) -> {
             if (event.hasTimerFired() && number < lastRepeated && actions.all.get(Events.stepOf(event)) instanceof Taken timer
                     && dropped.add(number)) {
@@ -98,6 +102,9 @@ public final class RewindPlan {
         if (head.getCompensation() == Compensation.COMPENSATION_BEGUN) {
             return Optional.of("has begun to compensate, which cannot be undone; restart it");
         }
+        if (actions.endedUnderLock) {
+            return Optional.of("has failed within a critical section, whose locks have ended; restart it");
+        }
         if (hasLostEvents()) {
             return Optional.of("has passed a limit that a rewind would meet again; restart it");
         }
@@ -113,6 +120,12 @@ public final class RewindPlan {
     /** Those that it waits for again. */
     public List<Rejoined> children() {
         return children;
+    }
+
+    /** The actions that run again. */
+    Stream<Taken> repeated() {
+        return Stream.concat(Stream.concat(tasks.stream(), repeatedCalls.stream()),
+                children.stream().filter(Rejoined::rewinds).map(Rejoined::created));
     }
 
     /** How many rows of episodes stay. */
@@ -133,7 +146,8 @@ public final class RewindPlan {
     private void decide(Taken action) {
         List<Long> numbers = outcomes.getOrDefault(action.event.getId(), List.of());
         boolean overtaken = actions.isOvertaken(action, firstOutcomeOf(action));
-        boolean undone = !numbers.isEmpty() && isUndone(numbers.getFirst(), overtaken);
+        boolean undone = !numbers.isEmpty() && isUndone(numbers.getFirst(), overtaken)
+                && !actions.underLock.contains(action.event.getId());
         Optional<Long> kept = numbers.stream()
                 .filter(number -> !undone || Events.isSuccess(history.incoming().get(number))).findFirst();
         numbers.stream().filter(number -> !kept.equals(Optional.of(number))).forEach(dropped::add);
@@ -142,6 +156,8 @@ public final class RewindPlan {
         }
         if (action.event.hasTimerCreated()) {
             timers.add(action);
+        } else if (action.event.hasEntityCalled()) {
+            (undone ? repeatedCalls : awaitedCalls).add(action);
         } else if (action.event.hasChildCreated()) {
             children.add(new Rejoined(action, undone || (!ofRole && !overtaken)));
         } else {
@@ -189,6 +205,7 @@ public final class RewindPlan {
     }
 
     private static String messageOf(Event failure) {
-        return (failure.hasTaskFailed() ? failure.getTaskFailed() : failure.getChildFailed()).getFailure().getMessage();
+        return failure.hasEntityFailed() ? failure.getEntityFailed().getFailure().getMessage()
+                : (failure.hasTaskFailed() ? failure.getTaskFailed() : failure.getChildFailed()).getFailure().getMessage();
     }
 }

@@ -87,6 +87,9 @@ final class Rewinding {
                 .mapToLong(step -> STEP_BYTES + 2 * idBytes
                         + step.event().getTaskScheduled().getNameBytes().size()
                         + step.event().getTaskScheduled().getVersion().getSerializedSize()).sum()
+                + plan.repeatedCalls.stream().mapToLong(call -> STEP_BYTES + idBytes + Events.bytesOf(call.event())).sum()
+                + Stream.concat(plan.repeatedCalls.stream(), plan.awaitedCalls.stream()).mapToLong(call ->
+                        STEP_BYTES / 2 + idBytes + call.event().getEntityCalled().getTarget().getSerializedSize()).sum()
                 + plan.children().stream().mapToLong(child ->
                         STEP_BYTES + 3 * idBytes + 2L * child.created().event().getChildCreated().getIdBytes().size()).sum();
         String subject = "the workflow '" + change.id + "' ";
@@ -107,7 +110,9 @@ final class Rewinding {
         plan.tasks.forEach(task -> change.openTask(task.event(), task.row()));
         plan.givenUp.forEach(task -> change.receive(
                 Events.at(change.nowMillis).mergeFrom(notRepeated(task.event())).build()));
-        boolean repeats = !plan.tasks.isEmpty() || plan.children().stream().anyMatch(RewindPlan.Rejoined::rewinds);
+        plan.repeatedCalls.forEach(call -> EntityMessages.call(change, call.event()));
+        plan.awaitedCalls.forEach(call -> EntityMessages.awaitAnswer(change, call.event()));
+        boolean repeats = plan.repeated().findAny().isPresent();
         for (RewindPlan.Taken timer : plan.timers) {
             // A timeout that fired at once would let the code undo a step while that runs again.
             long fireMillis = Events.millis(timer.event().getTimerCreated().getFireAt());
@@ -120,7 +125,7 @@ final class Rewinding {
             change.hub.send(change.openChild(child.created().event()).setRejoin(Rejoin.newBuilder().setAncestor(Ancestry.of(head))
                     .setRewinds(child.rewinds())));
         }
-        change.hub.meterActions(1 + plan.tasks.size());
+        change.hub.meterActions(1 + plan.tasks.size() + plan.repeatedCalls.size());
         change.save();
     }
 

@@ -13,8 +13,6 @@ import io.lazuli.storage.workflow.WorkflowException.Reason;
 import io.lazuli.storage.workflow.WorkflowLimits;
 import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.proto.Command;
-import io.lazuli.storage.workflow.proto.Delivery;
-import io.lazuli.storage.workflow.proto.OpenEpisode;
 import io.lazuli.storage.workflow.rows.HubReader;
 import io.lazuli.storage.workflow.rows.HubRows;
 import java.util.List;
@@ -28,12 +26,11 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * A {@link Hub} that has opened. Each request, mail and episode is a step that waits until its workflow is in memory and the open
- * turn has room. Answers and activities leave when their turn is durable.
+ * A {@link Hub} that has opened. Each request, mail and episode is a step that waits until its workflow or entity is in memory
+ * and the open turn has room. Answers and activities leave when their turn is durable.
  */
-final class ServingHub {
+final class ServingHub implements WorkDispatcher.Writer {
 
-    private static final HubReply BUSY = new HubReply.Refused(StorageErrorCode.SERVER_BUSY, false);
     private static final HubReply TIMED_OUT = new HubReply.Refused(StorageErrorCode.OPERATION_TIMED_OUT, true);
     private static final HubReply NO_ROOM = new HubReply.Rejected(Reason.NO_ROOM, "the disks of the cloud are full");
 
@@ -43,8 +40,9 @@ final class ServingHub {
     private static final int MAX_TURN_BYTES = 512 << 10;
     private static final long MAX_PENDING_BYTES = 48L << 20;
     private static final int MAX_MAIL_IN_DELIVERY = 256;
-    /** Mail waits while so many workflows wait for a worker. */
+    /** Mail waits while so many workflows or entities wait for a worker. */
     private static final int MAX_EPISODES_FOR_MAIL = WorkflowLimits.MAX_OPEN_EPISODES * 3 / 2;
+    private static final int MAX_BATCHES_FOR_MAIL = WorkflowLimits.MAX_WAITING_ENTITIES * 4;
     private static final int CONFIRM_TICKS = 10;
     private static final int ROLES_TICKS = 10;
     /** Three minutes without a request, a worker or a change. */
@@ -59,10 +57,11 @@ final class ServingHub {
     private final HubState state;
     private final Calls<HubReply> calls;
     private final Turns<HubReply> turns;
-    private final WorkingSet workflows = new WorkingSet();
+    private final WorkDispatcher dispatcher;
+    private final WorkingSet<Workflow> workflows = new WorkingSet<>(this::loadWorkflow);
+    private final WorkingSet<HubEntity> entities = new WorkingSet<>(this::loadEntity);
     private final Waiters waiters = new Waiters();
     private final Lookups lookups = new Lookups();
-    /** Reads what is durable. */
     private HubReader rows;
     private long durableBatch;
     private int pendingRequests;
@@ -71,6 +70,7 @@ final class ServingHub {
     /** From this tick on, the roles of the deployment may be read again. */
     private long rolesTick;
     private int idleTicks;
+    private boolean entitiesFirst;
     private boolean stopping;
 
     ServingHub(ActorContext<HubCommand> context, HubLocation location, Hub.Needs needs, Runnable passivate, Hub.Opened opened) {
@@ -84,6 +84,7 @@ final class ServingHub {
         this.rows = new HubReader(needs.store(), partition, opened.claim().at(), needs.executor());
         this.calls = new Calls<>(new HubAnswers(), HubRows.CALLS, opened.calls(), needs.clock()::nanos);
         this.turns = new Turns<>(MAX_TURNS_IN_FLIGHT, MAX_TURN_ANSWERS, Hub.ENDING, TIMED_OUT, calls);
+        this.dispatcher = new WorkDispatcher(this, state, needs.clock());
         state.backlog.reserve(location.name().deployment().isPresent() ? Reserved.ALL : Reserved.NOTHING);
     }
 
@@ -92,10 +93,7 @@ final class ServingHub {
                 .onMessage(Hub.Result.class, result -> result.epoch() != epoch, ofFormerIncarnation -> Behaviors.same())
                 .onMessage(HubRequest.class, this::request)
                 .onMessage(Hub.TurnSettled.class, this::turnSettled)
-                .onMessage(Hub.Loaded.class, loaded -> afterRead(loaded.error(), () -> workflows.loaded(loaded.workflow())))
-                .onMessage(Hub.Refilled.class, read -> afterRead(read.error(), () -> read.mailbox().refilled(read.page())))
-                .onMessage(Hub.HeadsRead.class, read -> afterRead(read.error(), () -> state.terms.read(read.page())))
-                .onMessage(Hub.LookedUp.class, read -> afterRead(read.error(), () -> lookedUp(read)))
+                .onMessage(Hub.ReadEnded.class, read -> afterRead(read.error(), read.take()))
                 .onMessage(Hub.Checked.class, checked -> checked.named() ? Behaviors.same() : leave())
                 .onMessage(Hub.RolesRead.class, this::rolesRead)
                 .onMessageEquals(Hub.Tick.TICK, this::tick)
@@ -112,7 +110,7 @@ final class ServingHub {
             case HubRequest.Sync sync -> sync(sync);
             case HubRequest.Release release ->
                     Optional.ofNullable(state.backlog.leaseOf(release.token()))
-                    .ifPresent(release.uncached() ? state.backlog::releaseUncached : lease -> state.backlog.release(lease, true));
+                    .ifPresent(release.uncached() ? state.backlog::requeue : lease -> state.backlog.release(lease, true));
             case HubRequest.Leave leave -> state.backlog.leave(leave.session());
         }
         return work();
@@ -123,12 +121,12 @@ final class ServingHub {
             return;
         }
         if (stopping || pendingRequests >= Hub.MAX_PENDING_REQUESTS || pendingBytes >= MAX_PENDING_BYTES) {
-            request.replyTo().tell(stopping ? Hub.ENDING : BUSY);
+            request.replyTo().tell(stopping ? Hub.ENDING : Hub.BUSY);
             return;
         }
         switch (request) {
             case HubRequest.Change change -> change(change, HubRows.parse(Command.parser(), change.command()));
-            case HubRequest.Await await -> submit(await, await.id(), 0, workflow -> await(await, workflow));
+            case HubRequest.Await await -> workflows.add(await.id(), stepOf(await, 0, workflow -> await(await, workflow)));
             case HubRequest.Describe describe ->
                     turns.add(describe.replyTo()::tell, state.backlog.overview(state.header.getPaused()), 0);
             case HubRequest.Inspect inspect -> turns.add(inspect.replyTo()::tell,
@@ -148,29 +146,35 @@ final class ServingHub {
 
     /** A full disk refuses new work. It takes the results of what has run, and all that ends or deletes. */
     private void change(HubRequest.Change request, Command command) {
-        if ((command.hasStart() || command.hasSignal() || command.hasRewind()) && !hasRoom()) {
+        if ((command.hasStart() || command.hasSignal() || command.hasRewind() || command.getEntity().hasOperation())
+                && !hasRoom()) {
             request.replyTo().tell(NO_ROOM);
             return;
         }
-        if (command.hasRewind() || command.hasCrashed()) {
+        if (command.hasRewind() || command.hasCrashed() || command.hasEntity()) {
             // The sender knows that the cloud has reached the level.
             state.reachRewindLevel();
         }
         Consumer<HubReply> answer = reply -> turns.add(request.call(), request.replyTo(), reply, 0);
-        submit(request, command.getId(), request.command().length, workflow -> {
+        int bytes = request.command().length;
+        if (command.hasEntity()) {
+            entities.add(command.getId(), stepOf(request, bytes, entity -> answer.accept(apply(entity, command, false))));
+            return;
+        }
+        workflows.add(command.getId(), stepOf(request, bytes, workflow -> {
             if (Lookup.isNeededBy(command)) {
                 lookUp(workflow, command, 0, answer, () -> calls.answer(request.call(), request.replyTo(), Hub.ENDING));
             } else {
                 answer.accept(apply(workflow, command, false));
             }
-        });
+        }));
     }
 
     private void await(HubRequest.Await request, Workflow workflow) {
         if (Waiters.isOver(request, workflow)) {
             endWait(request);
         } else if (waiters.isFull()) {
-            request.replyTo().tell(BUSY);
+            request.replyTo().tell(Hub.BUSY);
         } else {
             waiters.add(request);
         }
@@ -211,29 +215,36 @@ final class ServingHub {
         return work();
     }
 
-    private void submit(HubRequest.Asked request, String id, int bytes, Consumer<Workflow> decide) {
+    /** The request counts as pending until the step runs. */
+    private <T> WorkingSet.Step<T> stepOf(HubRequest.Asked request, int bytes, Consumer<T> decide) {
         calls.begin(request.call(), request.replyTo());
         pendingRequests++;
         pendingBytes += bytes;
-        submit(id, new WorkingSet.Step() {
+        return new WorkingSet.Step<>() {
             @Override
-            public void run(Workflow workflow) {
+            public void run(T value) {
                 pendingRequests--;
                 pendingBytes -= bytes;
-                decide.accept(workflow);
+                decide.accept(value);
             }
 
             @Override
             public void refuse() {
                 calls.answer(request.call(), request.replyTo(), Hub.ENDING);
             }
-        });
+        };
     }
 
-    private void submit(String id, WorkingSet.Step step) {
-        if (workflows.add(id, step)) {
-            context.pipeToSelf(Workflow.read(rows, id), (workflow, error) -> new Hub.Loaded(epoch, workflow, error));
-        }
+    private void loadWorkflow(String id) {
+        read(Workflow.read(rows, id), workflow -> workflows.loaded(id, workflow));
+    }
+
+    private void loadEntity(String id) {
+        read(HubEntity.read(rows, id), entity -> entities.loaded(id, entity));
+    }
+
+    private HubReply apply(HubEntity entity, Command command, boolean mailed) {
+        return EntityChanges.apply(new EntityTransition(state, entity, needs.clock().epochMillis()), command.getEntity(), mailed);
     }
 
     private HubReply apply(Workflow workflow, Command command, boolean mailed) {
@@ -249,7 +260,7 @@ final class ServingHub {
     /** @param startsBefore as {@link Lookups#starts} was when the mail was taken */
     private void lookUp(Workflow workflow, Command command, long startsBefore, Consumer<HubReply> answer, Runnable refusal) {
         Lookups.Job job = lookups.add(command, workflow.head, startsBefore);
-        workflows.pause(workflow.id, new WorkingSet.Step() {
+        workflows.pause(workflow.id, new WorkingSet.Step<>() {
             @Override
             public void run(Workflow paused) {
                 lookups.applied(job);
@@ -267,15 +278,12 @@ final class ServingHub {
         Lookups.Job job = lookups.next();
         if (job != null) {
             boolean indexed = state.header.getIndexed();
-            afterTurn(() -> context.pipeToSelf(Lookup.read(rows, location.name(), job.command, job.head, indexed),
-                    (found, error) -> new Hub.LookedUp(epoch, job, found, error)));
+            afterTurn(() -> read(Lookup.read(rows, location.name(), job.command, job.head, indexed), found -> {
+                job.found = found;
+                workflows.resume(job.command.getId());
+            }));
         }
         return job != null;
-    }
-
-    private void lookedUp(Hub.LookedUp read) {
-        read.job().found = read.found();
-        workflows.resume(read.job().command.getId());
     }
 
     private Behavior<HubCommand> turnSettled(Hub.TurnSettled settled) {
@@ -288,6 +296,7 @@ final class ServingHub {
             turn.answer();
         }
         workflows.trim(durableBatch);
+        entities.trim(durableBatch);
         return work();
     }
 
@@ -303,8 +312,8 @@ final class ServingHub {
 
     private Behavior<HubCommand> tick() {
         state.backlog.tick();
-        workflows.tick();
-        workflows.trim(durableBatch);
+        workflows.tick(durableBatch);
+        entities.tick(durableBatch);
         waiters.tick().forEach(waiter -> waiter.replyTo().tell(HubReply.UNCHANGED));
         if (++ticks % CONFIRM_TICKS == 0 && (idleTicks < CONFIRM_TICKS || !waiters.isEmpty())) {
             confirm();
@@ -342,7 +351,7 @@ final class ServingHub {
         do {
             boolean progress = !stopping;
             while (progress && !turns.isFull() && state.batch.bytes() < MAX_TURN_BYTES) {
-                progress = workflows.runNext(state::latestBatch) || beginLookup()
+                progress = runNextStep() || beginLookup()
                         || (!state.header.getPaused() && (deliverMail() || timeOut() || handOut())) || state.terms.addNext();
             }
             if (!stopping) {
@@ -354,29 +363,46 @@ final class ServingHub {
         return stopping && turns.isEmpty() && state.batch.isEmpty() ? Behaviors.stopped() : Behaviors.same();
     }
 
+    /** Workflows and entities take turns, so that neither starves the other. */
+    private boolean runNextStep() {
+        entitiesFirst = !entitiesFirst;
+        return (entitiesFirst && entities.runNext(state::latestBatch)) || workflows.runNext(state::latestBatch)
+                || entities.runNext(state::latestBatch);
+    }
+
     private boolean deliverMail() {
         if (state.mail.inDelivery() + state.longMail.inDelivery() >= MAX_MAIL_IN_DELIVERY
-                || state.backlog.episodes() >= MAX_EPISODES_FOR_MAIL) {
+                || state.backlog.episodes() >= MAX_EPISODES_FOR_MAIL || state.backlog.batches() >= MAX_BATCHES_FOR_MAIL) {
             return false;
         }
         Mailbox.Mail mail = state.takeMail(needs.clock());
-        if (mail != null && Lookup.isNeededBy(mail.command())) {
-            idleTicks = 0;
+        if (mail == null) {
+            return false;
+        }
+        idleTicks = 0;
+        Command command = mail.command();
+        if (command.hasEntity()) {
+            entities.add(command.getId(), entity -> {
+                state.deleteMail(mail.key());
+                apply(entity, command, true);
+            });
+        } else if (Lookup.isNeededBy(command)) {
             long startsBefore = lookups.starts();
-            submit(mail.command().getId(),
-                    workflow -> lookUp(workflow, mail.command(), startsBefore, reply -> state.deleteMail(mail.key()), () -> { }));
-        } else if (mail != null) {
-            idleTicks = 0;
-            long start = mail.command().hasStart() ? lookups.beginStart() : 0;
-            submit(mail.command().getId(), workflow -> {
+            workflows.add(command.getId(),
+                    workflow -> lookUp(workflow, command, startsBefore, reply -> state.deleteMail(mail.key()), () -> { }));
+        } else {
+            long start = command.hasStart() ? lookups.beginStart() : 0;
+            workflows.add(command.getId(), workflow -> {
                 lookups.endStart(start);
                 state.deleteMail(mail.key());
-                if (apply(workflow, mail.command(), true) instanceof HubReply.Rejected rejected && !mail.command().hasStart()) {
-                    context.getLog().info("hub {} drops what a workflow has sent: {}", location.name(), rejected.message());
+                // A parent hears why its child has not started.
+                if (apply(workflow, command, true) instanceof HubReply.Rejected rejected
+                        && !(command.hasStart() && command.hasParent())) {
+                    context.getLog().info("hub {} drops a message: {}", location.name(), rejected.message());
                 }
             });
         }
-        return mail != null;
+        return true;
     }
 
     private boolean timeOut() {
@@ -384,7 +410,7 @@ final class ServingHub {
         if (task != null) {
             Command failure = Command.newBuilder().setId(task.key.id()).setExecution(task.execution)
                     .setOutcome(Outcomes.timedOut(task.key.taskId(), state.header.getSettings().getStepTimeoutMillis())).build();
-            submit(task.key.id(), workflow -> apply(workflow, failure, true));
+            workflows.add(task.key.id(), workflow -> apply(workflow, failure, true));
         }
         return task != null;
     }
@@ -393,7 +419,7 @@ final class ServingHub {
     private void backfill() {
         state.terms.beginPage().ifPresent(range -> {
             idleTicks = 0;
-            afterTurn(() -> context.pipeToSelf(rows.page(range), (page, error) -> new Hub.HeadsRead(epoch, page, error)));
+            afterTurn(() -> read(rows.page(range), state.terms::read));
         });
     }
 
@@ -402,55 +428,32 @@ final class ServingHub {
         if (lease == null) {
             return false;
         }
-        if (lease.work.isEpisode()) {
-            submit(lease.work.key.id(), workflow -> sendEpisode(lease, workflow));
+        if (lease.work.isBatch()) {
+            entities.add(lease.work.key.id(), entity -> dispatcher.sendBatch(lease, entity));
+        } else if (lease.work.isEpisode()) {
+            workflows.add(lease.work.key.id(), workflow -> dispatcher.sendEpisode(lease, workflow));
         } else {
-            Delivery delivery = Deliveries.ofTask(lease, state.backlog.takeRequest(lease.work));
-            afterTurn(() -> send(lease, delivery));
+            dispatcher.sendTask(lease);
         }
         return true;
     }
 
-    private void sendEpisode(Lease lease, Workflow workflow) {
-        if (!lease.isValid()) {
-            return;
-        }
-        // Its inbox may have grown since, or its rows may have been changed by a recovery.
-        OpenEpisode open = Inbox.openEpisode(workflow.head);
-        if (open == null) {
-            state.backlog.remove(lease.work);
-            state.batch.delete(HubRows.openEpisode(workflow.id));
-        } else if (!state.backlog.serves(lease.worker, Lane.Key.of(open))) {
-            state.backlog.release(lease, false);
-            state.backlog.putEpisode(workflow.id, open);
-        } else {
-            String continues = state.backlog.cachedRuns.take(lease, workflow.head);
-            Delivery delivery = Deliveries.ofEpisode(lease, workflow, continues, needs.clock().epochMillis());
-            state.backlog.weigh(lease,
-                    (continues.isEmpty() ? workflow.head.getHistoryBytes() : 0) + Inbox.bytes(workflow.head, lease.taken));
-            if (delivery.hasItem()) {
-                send(lease, delivery);
-            } else {
-                afterTurn(() -> send(lease, delivery));
-            }
-        }
-    }
-
-    private void send(Lease lease, Delivery delivery) {
-        if (lease.isValid()) {
-            state.backlog.sent(lease);
-            lease.worker.session.tell(new SessionNews.Deliver(
-                    rows.at().index(), lease.worker.syncNanos, delivery.toByteArray(), lease.worker.hasAnswered));
-        }
-    }
-
     private void refill(Mailbox mailbox) {
-        mailbox.beginRefill().ifPresent(range -> afterTurn(() ->
-                context.pipeToSelf(rows.page(range), (page, error) -> new Hub.Refilled(epoch, mailbox, page, error))));
+        mailbox.beginRefill().ifPresent(range -> afterTurn(() -> read(rows.page(range), mailbox::refilled)));
     }
 
-    /** Runs when all that is decided by now is durable, and this actor was still the writer then. */
-    private void afterTurn(Runnable action) {
+    @Override
+    public HubReader rows() {
+        return rows;
+    }
+
+    @Override
+    public <T> void read(CompletionStage<T> read, Consumer<T> take) {
+        context.pipeToSelf(read, (found, error) -> new Hub.ReadEnded(epoch, () -> take.accept(found), error));
+    }
+
+    @Override
+    public void afterTurn(Runnable action) {
         turns.add(reply -> {
             if (reply instanceof HubReply.Done) {
                 action.run();
@@ -491,6 +494,7 @@ final class ServingHub {
 
     private void refuseUndecided() {
         workflows.refuseAll();
+        entities.refuseAll();
         waiters.takeAll().forEach(waiter -> waiter.replyTo().tell(Hub.ENDING));
     }
 }

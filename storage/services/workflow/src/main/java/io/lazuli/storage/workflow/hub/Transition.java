@@ -2,7 +2,6 @@ package io.lazuli.storage.workflow.hub;
 
 import com.google.protobuf.ByteString;
 import io.lazuli.storage.workflow.Events;
-import io.lazuli.storage.workflow.WorkToken;
 import io.lazuli.storage.workflow.WorkflowLimits;
 import io.lazuli.storage.workflow.proto.Command;
 import io.lazuli.storage.workflow.proto.Ended;
@@ -158,8 +157,12 @@ final class Transition {
         String childId = event.getChildCreated().getId();
         openStep(event.getId(), Step.newBuilder().setChildId(childId));
         head.setHasChildren(true);
-        return Command.newBuilder().setId(childId)
-                .setParent(Parent.newBuilder().setId(id).setExecution(head.getExecution()).setTaskId(event.getId()));
+        return Command.newBuilder().setId(childId).setParent(asSender(event.getId()));
+    }
+
+    /** Names an action of this execution for a child or an entity. */
+    Parent asSender(int taskId) {
+        return Parent.newBuilder().setId(id).setExecution(head.getExecution()).setTaskId(taskId).build();
     }
 
     void openStep(int taskId, Step.Builder step) {
@@ -176,8 +179,9 @@ final class Transition {
         return open;
     }
 
-    /** Nothing of the execution is handed out or delivered any more. Its children go on. */
+    /** Nothing of the execution is handed out or delivered any more, and its locks end. Its children and calls go on. */
     void closeAllSteps() {
+        CriticalSections.releaseAll(this);
         List<Work> tasks = List.copyOf(hub.backlog.tasksOf(id));
         hub.deleteRows(tasks.stream().map(task -> HubRows.task(id, task.key.taskId())).toList(),
                 HubRows.task(id, 0), HubRows.task(id, -1));
@@ -191,10 +195,7 @@ final class Transition {
 
     /** An answer to the episode that is out would now be refused. */
     void dropEpisode() {
-        Work episode = hub.backlog.find(id, WorkToken.EPISODE);
-        if (episode != null) {
-            hub.backlog.remove(episode);
-        }
+        hub.backlog.removeEpisode(id);
     }
 
     /** The workflow of a role is told to compensate, once. Any other fails at once. */

@@ -1,14 +1,15 @@
 package io.lazuli.storage.workflow.hub;
 
+import io.lazuli.storage.workflow.EntityIds;
 import io.lazuli.storage.workflow.WorkToken;
 import io.lazuli.storage.workflow.proto.OpenEpisode;
 import io.lazuli.storage.workflow.proto.OpenTask;
 import io.lazuli.storage.workflow.proto.TaskRequest;
 
-/** One open activity, or the next episode of a workflow. {@link Backlog} changes it. */
+/** One open activity, the next episode of a workflow, or the next batch of an entity. {@link Backlog} changes it. */
 final class Work {
 
-    /** @param taskId {@link WorkToken#EPISODE} for the episode */
+    /** @param taskId {@link WorkToken#EPISODE} for the episode or the batch */
     record Key(String id, int taskId) implements Comparable<Key> {
 
         @Override
@@ -52,6 +53,11 @@ final class Work {
         this.crashes = task.getCrashes();
     }
 
+    boolean isBatch() {
+        return EntityIds.isEntity(key.id);
+    }
+
+    /** Also true for a batch. Only one delivery of either counts. */
     boolean isEpisode() {
         return key.taskId == WorkToken.EPISODE;
     }

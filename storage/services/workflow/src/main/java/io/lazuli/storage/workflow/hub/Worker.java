@@ -1,7 +1,9 @@
 package io.lazuli.storage.workflow.hub;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** A worker as its hub knows it. {@link Backlog} changes it. */
@@ -16,9 +18,13 @@ final class Worker {
     final WorkerProcess process;
     final long sinceMillis;
     final Map<String, Lease> leases = new HashMap<>();
+    /** The names of the entities that it has said it lacks. */
+    final Set<String> unknownEntities = new HashSet<>();
     /** Only its window may change. */
     WorkerProfile profile;
+    /** With its batches. */
     int episodes;
+    int batches;
     long bytes;
     long heardTick;
     long syncNanos;
@@ -26,6 +32,7 @@ final class Worker {
     boolean silent;
     /** Whether the hub has taken an answer to one of its items. */
     boolean hasAnswered;
+    boolean hasAnsweredBatch;
 
     Worker(long number, ActorRef<SessionNews> session, WorkerProfile profile, WorkerProcess process, long sinceMillis) {
         this.number = number;
@@ -36,8 +43,26 @@ final class Worker {
     }
 
     boolean hasRoomFor(Work work) {
-        return !silent && !process.isIsolated() && bytes < WINDOW_BYTES
-                && (work.isEpisode() ? episodes < profile.maxEpisodes() : leases.size() - episodes < profile.maxTasks());
+        if (silent || process.isIsolated() || !takesMoreBytes()) {
+            return false;
+        }
+        if (work.isBatch()) {
+            return batches < (knowsBatches() ? profile.maxBatches() : 1);
+        }
+        return work.isEpisode() ? episodes - batches < profile.maxEpisodes() : leases.size() - episodes < profile.maxTasks();
+    }
+
+    boolean takesMoreBytes() {
+        return bytes < WINDOW_BYTES;
+    }
+
+    /** False while it may be of an SDK that has no entities, and looks like one that has. */
+    boolean knowsBatches() {
+        return hasAnsweredBatch || hasFilters();
+    }
+
+    boolean hasFilters() {
+        return !profile.filters().isEmpty();
     }
 
     int loadFor(Work work) {

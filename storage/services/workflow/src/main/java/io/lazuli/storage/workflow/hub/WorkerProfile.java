@@ -15,9 +15,10 @@ import java.util.List;
  * @param anyItemSize whether its SDK has no limit for messages by default
  * @param takesSentSignals false for the session of an earlier version, which would pass them on to any worker
  * @param process the same for the instances of a role that share a JVM; otherwise empty
+ * @param maxBatches of entities, that it has at a time; 0 if its SDK has no entities
  */
 public record WorkerProfile(String label, List<Filter> filters, int maxEpisodes, int maxTasks, boolean streamsHistory,
-        boolean loneSignals, String code, boolean anyItemSize, boolean takesSentSignals, String process) {
+        boolean loneSignals, String code, boolean anyItemSize, boolean takesSentSignals, String process, int maxBatches) {
 
     public static final int MAX_FILTERS = 2_000;
     /** Of each kind. */
@@ -25,7 +26,7 @@ public record WorkerProfile(String label, List<Filter> filters, int maxEpisodes,
 
     /**
      * @param workflow false for an activity
-     * @param name letter case does not count
+     * @param name letter case does not count. That of an entity has an @ in front
      * @param versions empty for all
      */
     public record Filter(boolean workflow, String name, List<String> versions) {}
@@ -35,6 +36,12 @@ public record WorkerProfile(String label, List<Filter> filters, int maxEpisodes,
         process = process == null ? "" : process;
     }
 
+    /** A worker without entities. */
+    public WorkerProfile(String label, List<Filter> filters, int maxEpisodes, int maxTasks, boolean streamsHistory,
+            boolean loneSignals, String code, boolean anyItemSize, boolean takesSentSignals, String process) {
+        this(label, filters, maxEpisodes, maxTasks, streamsHistory, loneSignals, code, anyItemSize, takesSentSignals, process, 0);
+    }
+
     /** The same worker, which takes nothing new. */
     public WorkerProfile draining() {
         return withWindow(0, 0);
@@ -42,7 +49,7 @@ public record WorkerProfile(String label, List<Filter> filters, int maxEpisodes,
 
     WorkerProfile withWindow(int episodes, int tasks) {
         return new WorkerProfile(label, filters, episodes, Math.min(tasks, maxTasks), streamsHistory, loneSignals, code,
-                anyItemSize, takesSentSignals, process);
+                anyItemSize, takesSentSignals, process, episodes == 0 ? 0 : maxBatches);
     }
 
     boolean isRole() {
@@ -52,7 +59,7 @@ public record WorkerProfile(String label, List<Filter> filters, int maxEpisodes,
     /** @param maxItemMib the hub's setting; 0 for none */
     boolean serves(Lane.Key lane, Reserved reserved, int maxItemMib) {
         boolean fits = streamsHistory || (maxItemMib == 0 ? anyItemSize || !lane.large() : lane.largeMib() <= maxItemMib);
-        if (!fits || lane.heldBy().contains(code)) {
+        if (!fits || lane.heldBy().contains(code) || (lane.entities() && maxBatches == 0)) {
             return false;
         }
         if (filters.isEmpty()) {

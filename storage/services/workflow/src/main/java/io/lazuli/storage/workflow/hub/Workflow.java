@@ -24,7 +24,7 @@ final class Workflow {
     final String id;
     /** Null if no workflow has the id. */
     Head head;
-    /** Its open timers and children. */
+    /** Its open timers, children, calls of entities and critical sections. */
     final Map<Integer, Step> steps = new HashMap<>();
     /** Null unless the execution has been in memory from its start, and is small. */
     CachedHistory cached;

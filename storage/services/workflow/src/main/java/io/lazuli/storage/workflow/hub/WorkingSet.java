@@ -7,68 +7,78 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The workflows that a hub has in memory, and the steps that wait for them. Steps of one workflow run in their order. A workflow
- * is forgotten only when its last change is durable, so its rows can be read again at any time.
+ * The workflows or entities that a hub has in memory, and the steps that wait for them. Steps of one id run in their order. An
+ * id is forgotten only when its last change is durable, so its rows can be read again at any time.
+ *
+ * @param <T> what is in memory for an id
  */
-final class WorkingSet {
+final class WorkingSet<T> {
 
     /** Beyond those that must stay. */
     private static final int MAX_CACHED = 2_048;
     private static final int MAX_IDLE_TICKS = 50;
 
-    /** What is done with a workflow once it is in memory. */
-    interface Step {
+    /** What is done with an id once it is in memory. */
+    interface Step<T> {
 
-        void run(Workflow workflow);
+        void run(T value);
 
         /** The hub ends before the step has run. */
         default void refuse() {}
     }
 
-    private static final class Entry {
+    private static final class Entry<T> {
         /** Null while its rows are read. */
-        Workflow workflow;
+        T value;
         boolean paused;
-        List<Step> waiting = new ArrayList<>(1);
+        List<Step<T>> waiting = new ArrayList<>(1);
         int pendingSteps;
         long changedInBatch;
         long usedTick;
     }
 
-    private record Ready(Entry entry, Step step) {}
+    private record Ready<T>(Entry<T> entry, Step<T> step) {}
 
     /** The one that was used longest ago comes first. */
-    private final SequencedMap<String, Entry> entries = new LinkedHashMap<>();
-    private final Deque<Ready> ready = new ArrayDeque<>();
+    private final SequencedMap<String, Entry<T>> entries = new LinkedHashMap<>();
+    private final Deque<Ready<T>> ready = new ArrayDeque<>();
+    private final Consumer<String> loader;
     private long tick;
 
-    /** Returns whether the caller must read the workflow, and give it to {@link #loaded}. */
-    boolean add(String id, Step step) {
-        Entry known = entries.get(id);
-        Entry entry = known == null ? new Entry() : known;
+    /** @param loader begins to read an id, and later gives it to {@link #loaded} */
+    WorkingSet(Consumer<String> loader) {
+        this.loader = loader;
+    }
+
+    void add(String id, Step<T> step) {
+        Entry<T> known = entries.get(id);
+        Entry<T> entry = known == null ? new Entry<>() : known;
         entries.putLast(id, entry);
         entry.usedTick = tick;
         entry.pendingSteps++;
-        if (entry.workflow == null || entry.paused) {
+        if (entry.value == null || entry.paused) {
             entry.waiting.add(step);
         } else {
-            ready.add(new Ready(entry, step));
+            ready.add(new Ready<>(entry, step));
         }
-        return known == null;
+        if (known == null) {
+            loader.accept(id);
+        }
     }
 
-    void loaded(Workflow workflow) {
-        Entry entry = entries.get(workflow.id);
-        entry.workflow = workflow;
-        resume(workflow.id);
+    void loaded(String id, T value) {
+        Entry<T> entry = entries.get(id);
+        entry.value = value;
+        resume(id);
     }
 
-    /** For a step that runs. No other step of its workflow runs until {@link #resume}, and then this one comes first. */
-    void pause(String id, Step first) {
-        Entry entry = entries.get(id);
+    /** For a step that runs. No other step of its id runs until {@link #resume}, and then this one comes first. */
+    void pause(String id, Step<T> first) {
+        Entry<T> entry = entries.get(id);
         entry.paused = true;
         entry.waiting = new ArrayList<>(List.of(first));
         if (entry.pendingSteps++ > 1) {
@@ -78,9 +88,9 @@ final class WorkingSet {
     }
 
     void resume(String id) {
-        Entry entry = entries.get(id);
+        Entry<T> entry = entries.get(id);
         entry.paused = false;
-        entry.waiting.forEach(step -> ready.add(new Ready(entry, step)));
+        entry.waiting.forEach(step -> ready.add(new Ready<>(entry, step)));
         entry.waiting = List.of();
     }
 
@@ -90,22 +100,23 @@ final class WorkingSet {
      * @param latestBatch tells the batch that has the step's changes
      */
     boolean runNext(LongSupplier latestBatch) {
-        Ready next = ready.poll();
+        Ready<T> next = ready.poll();
         if (next != null) {
-            next.step.run(next.entry.workflow);
+            next.step.run(next.entry.value);
             next.entry.pendingSteps--;
             next.entry.changedInBatch = latestBatch.getAsLong();
         }
         return next != null;
     }
 
-    void tick() {
+    void tick(long durableBatch) {
         tick++;
+        trim(durableBatch);
     }
 
     void trim(long durableBatch) {
-        for (Iterator<Entry> eldest = entries.values().iterator(); eldest.hasNext();) {
-            Entry entry = eldest.next();
+        for (Iterator<Entry<T>> eldest = entries.values().iterator(); eldest.hasNext();) {
+            Entry<T> entry = eldest.next();
             if (entries.size() <= MAX_CACHED && tick - entry.usedTick <= MAX_IDLE_TICKS || entry.changedInBatch > durableBatch) {
                 return;
             }

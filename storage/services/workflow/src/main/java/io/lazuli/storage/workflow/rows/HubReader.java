@@ -8,6 +8,7 @@ import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.store.RowStore;
 import io.lazuli.storage.store.RowsWanted;
 import io.lazuli.storage.store.StoreLimits;
+import io.lazuli.storage.workflow.proto.EntityHead;
 import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.proto.Header;
 import java.util.ArrayList;
@@ -37,6 +38,11 @@ public record HubReader(RowStore store, PartitionId partition, ReadPoint at, Exe
 
     public CompletionStage<Optional<Head>> head(String id) {
         return store.get(partition, HubRows.head(id), at).thenApply(row -> row.map(value -> HubRows.parse(Head.parser(), value)));
+    }
+
+    public CompletionStage<Optional<EntityHead>> entityHead(String id) {
+        return store.get(partition, EntityKeys.head(id), at)
+                .thenApply(row -> row.map(value -> HubRows.parse(EntityHead.parser(), value)));
     }
 
     /** The values in the order of the keys. They are of one moment only if they fit into one read. */

@@ -33,6 +33,8 @@ import java.util.List;
  * w id                       nothing: the index of open workflows with {@link #hasLongHistory long histories}
  * x phase(1) created(8) id   the code of its Phase: the index of all workflows
  * </pre>
+ *
+ * <p>{@link EntityKeys} has those of durable entities.
  */
 public final class HubRows {
 
@@ -149,7 +151,7 @@ public final class HubRows {
         };
         int to = key.length - switch (key[0]) {
             case TASK, STEP, EPISODE -> 1 + Integer.BYTES;
-            case EVENT -> 1 + Long.BYTES;
+            case EVENT, EntityKeys.INBOX, EntityKeys.HOLDER_QUEUE, EntityKeys.LOCK_REQUEST -> 1 + Long.BYTES;
             default -> 0;
         };
         return new String(key, from, to - from, UTF_8);
@@ -199,7 +201,7 @@ public final class HubRows {
         return of(tag, id, 1 + Integer.BYTES).put((byte) 0).putInt(number).array();
     }
 
-    private static ByteBuffer of(byte tag, String id, int moreBytes) {
+    static ByteBuffer of(byte tag, String id, int moreBytes) {
         byte[] text = id.getBytes(UTF_8);
         return ByteBuffer.allocate(1 + text.length + moreBytes).put(tag).put(text);
     }

@@ -91,7 +91,7 @@ class BacklogTest {
             before = next;
         }
 
-        hub.state.backlog.releaseUncached(before);
+        hub.state.backlog.requeue(before);
 
         assertEquals("", continued(hub.state.backlog.next(0)));
     }

@@ -13,6 +13,7 @@ import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.store.StoreLimits;
 import io.lazuli.storage.workflow.HubName;
+import io.lazuli.storage.workflow.proto.BatchRequest;
 import io.lazuli.storage.workflow.proto.Command;
 import io.lazuli.storage.workflow.proto.Delivery;
 import io.lazuli.storage.workflow.proto.EpisodeRequest;
@@ -41,6 +42,7 @@ final class SimulatedHub {
 
     private final MemoryRowStore store = new MemoryRowStore();
     private final Map<String, Workflow> inMemory = new HashMap<>();
+    private final Map<String, HubEntity> entities = new HashMap<>();
     private final RandomGenerator random;
     private long epoch;
     private boolean hasRewindLevel;
@@ -61,6 +63,7 @@ final class SimulatedHub {
     void restart() {
         epoch = Blocking.await(store.claim(PARTITION)).epoch();
         inMemory.clear();
+        entities.clear();
         state = Blocking.await(HubState.read(rows, new Backlog(1, epoch), random));
         if (hasRewindLevel) {
             state.reachRewindLevel();
@@ -87,7 +90,20 @@ final class SimulatedHub {
         return inMemory.computeIfAbsent(id, unknown -> Blocking.await(Workflow.read(rows, id)));
     }
 
+    HubEntity entity(String id) {
+        return entities.computeIfAbsent(id, unknown -> Blocking.await(HubEntity.read(rows, id)));
+    }
+
+    /** The item of an entity's lease. */
+    BatchRequest batchOf(Lease lease) {
+        OperationBatch.Loaded loaded =
+                Blocking.await(OperationBatch.next(entity(lease.work.key.id()), lease.work.deliveries).read(rows)).orElseThrow();
+        lease.batch = loaded.taken();
+        return loaded.request();
+    }
+
     void forget(String id) {
+        entities.remove(id);
         inMemory.remove(id);
     }
 
@@ -145,6 +161,12 @@ final class SimulatedHub {
     }
 
     private HubReply apply(Command command, boolean mailed) {
+        if (command.hasEntity()) {
+            HubReply reply = EntityChanges.apply(
+                    new EntityTransition(state, entity(command.getId()), clock.epochMillis()), command.getEntity(), mailed);
+            commit();
+            return reply;
+        }
         Workflow workflow = workflow(command.getId());
         Transition change = new Transition(state, workflow, clock.epochMillis());
         HubReply reply = !Lookup.isNeededBy(command) ? Commands.apply(change, command, mailed) : Blocking.await(

@@ -77,6 +77,13 @@ public final class HistoryPages {
                     .payload(event.getSignalSent().hasInput(), event.getSignalSent().getInput()).as("SignalSent");
             case SIGNAL -> parts.named(event.getSignal().getName())
                     .payload(event.getSignal().hasInput(), event.getSignal().getInput()).as("Signal");
+            case ENTITY_SIGNALED -> parts.named(event.getEntitySignaled().getOperation()).as("EntitySignaled");
+            case ENTITY_CALLED -> parts.named(event.getEntityCalled().getOperation()).as("EntityCalled");
+            case ENTITY_COMPLETED -> parts.as("EntityCompleted");
+            case ENTITY_FAILED -> parts.failure(event.getEntityFailed().getFailure()).as("EntityFailed");
+            case LOCK_REQUESTED -> parts.as("LockRequested");
+            case LOCK_GRANTED -> parts.as("LockGranted");
+            case UNLOCK_SENT -> parts.as("UnlockSent");
             case SUSPENDED -> parts.remark(event.getSuspended()).as("Suspended");
             case RESUMED -> parts.remark(event.getResumed()).as("Resumed");
             case REWOUND -> parts.remark(event.getRewound()).as("Rewound");
