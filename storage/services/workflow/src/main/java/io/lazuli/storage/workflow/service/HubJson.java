@@ -12,9 +12,11 @@ import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.StoreLimits;
 import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.proto.Command;
+import io.lazuli.storage.workflow.proto.EntityCounts;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
 import io.lazuli.storage.workflow.proto.HubSettings;
+import io.lazuli.storage.workflow.rows.EntityKeys;
 import io.lazuli.storage.workflow.rows.HubRows;
 import io.lazuli.storage.workflow.rows.Phase;
 import java.time.Instant;
@@ -32,6 +34,8 @@ final class HubJson {
     private static final int ROW_FORMAT = 1;
     /** Of a hub that has the forms of {@link FormatLevel#REWIND}, which an older release would misread. */
     private static final int REWIND_ROW_FORMAT = 2;
+    /** Of a hub that has also had durable entities. */
+    private static final int ENTITIES_ROW_FORMAT = 3;
     /**
      * The header is among the properties, and the answers of calls mean nothing in another cloud. A restored hub builds its index
      * of terms again.
@@ -41,19 +45,30 @@ final class HubJson {
             Map.entry(HubRows.END, "end"), Map.entry(HubRows.CUSTOM_STATUS, "custom-status"), Map.entry(HubRows.STEP, "step"),
             Map.entry(HubRows.TASK, "open-activity"), Map.entry(HubRows.OPEN_EPISODE, "open-episode"),
             Map.entry(HubRows.MAIL, "mail"), Map.entry(HubRows.LONG_MAIL, "mail"), Map.entry(HubRows.INDEX, "index"),
-            Map.entry(HubRows.FINISHED, "index"), Map.entry(HubRows.LONG_HISTORY, "index"));
+            Map.entry(HubRows.FINISHED, "index"), Map.entry(HubRows.LONG_HISTORY, "index"),
+            Map.entry(EntityKeys.HEAD, "entity"), Map.entry(EntityKeys.STATE, "entity-state"),
+            Map.entry(EntityKeys.INBOX, "entity-operation"), Map.entry(EntityKeys.HOLDER_QUEUE, "entity-operation"),
+            Map.entry(EntityKeys.LOCK_REQUEST, "lock-request"));
 
     private HubJson() {}
 
     static ObjectNode properties(HubEntry entry, Header header) {
-        boolean rewinds = header.getFormatLevel() >= FormatLevel.REWIND;
-        ObjectNode json = TransferJson.object().put("rowFormat", rewinds ? REWIND_ROW_FORMAT : ROW_FORMAT)
+        int format = header.hasEntities() ? ENTITIES_ROW_FORMAT
+                : header.getFormatLevel() >= FormatLevel.REWIND ? REWIND_ROW_FORMAT : ROW_FORMAT;
+        ObjectNode json = TransferJson.object().put("rowFormat", format)
                 .put("createdAt", iso(entry.getCreatedMillis()))
                 .put("retentionMillis", entry.getRetentionMillis()).put("lastNumber", header.getLastNumber())
                 .put("payloadBytes", header.getBytes()).put("pausedMillis", header.getPauseMillis());
-        if (rewinds) {
+        if (format >= REWIND_ROW_FORMAT) {
             json.put("stepTimeoutMillis", header.getSettings().getStepTimeoutMillis())
                     .put("maxItemMib", header.getSettings().getMaxItemMib());
+        }
+        if (header.hasEntities()) {
+            EntityCounts entities = header.getEntities();
+            json.putObject("entities").put("withState", entities.getEntities()).put("locked", entities.getLocked())
+                    .put("waitingOperations", entities.getWaitingOperations())
+                    .put("finishedOperations", entities.getFinishedOperations())
+                    .put("failedSignals", entities.getFailedSignals());
         }
         if (header.getPaused()) {
             json.put("pausedAt", iso(header.getPausedSinceMillis()));
@@ -75,7 +90,7 @@ final class HubJson {
     /** Of a hub that has been paused since the backup, or for longer. */
     static Header pausedHeader(ObjectNode properties, Instant backupTime) {
         long format = number(properties, "rowFormat");
-        if (format != ROW_FORMAT && format != REWIND_ROW_FORMAT) {
+        if (format < ROW_FORMAT || format > ENTITIES_ROW_FORMAT) {
             throw new BackupException(BackupException.Reason.FAILED, "a later version of Lazuli has written this hub");
         }
         Header.Builder header = Header.newBuilder().setPaused(true).setLastNumber(number(properties, "lastNumber"))
@@ -83,10 +98,19 @@ final class HubJson {
                 .setPausedSinceMillis(properties.has("pausedAt") ? millis(properties, "pausedAt") : backupTime.toEpochMilli());
         Stream.of(Phase.values())
                 .forEach(phase -> header.putCounts(phase.code(), number(properties.path("counts"), phase.word())));
-        if (format == REWIND_ROW_FORMAT) {
+        if (format >= REWIND_ROW_FORMAT) {
             header.setFormatLevel(FormatLevel.REWIND).setSettings(settings(properties));
         }
+        if (format >= ENTITIES_ROW_FORMAT) {
+            header.setEntities(entityCounts(properties.path("entities")));
+        }
         return header.build();
+    }
+
+    private static EntityCounts entityCounts(JsonNode json) {
+        return EntityCounts.newBuilder().setEntities(number(json, "withState")).setLocked(number(json, "locked"))
+                .setWaitingOperations(number(json, "waitingOperations")).setFinishedOperations(number(json, "finishedOperations"))
+                .setFailedSignals(number(json, "failedSignals")).build();
     }
 
     private static HubSettings settings(ObjectNode properties) {

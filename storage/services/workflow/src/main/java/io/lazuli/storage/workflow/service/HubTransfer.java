@@ -125,8 +125,12 @@ final class HubTransfer implements ItemTransfer {
         if (!store.formatLevel().hasReached(FormatLevel.WORKFLOWS)) {
             throw new BackupException(BackupException.Reason.FAILED, "not all nodes know workflows; upgrade them first");
         }
+        // The next two are worth a retry, because a cloud that has just started reaches its level within seconds.
+        if (header.hasEntities() && !store.formatLevel().hasReached(FormatLevel.DURABLE_ENTITIES)) {
+            throw new BackupException(BackupException.Reason.BUSY, "this hub has durable entities, which need format level "
+                    + FormatLevel.DURABLE_ENTITIES + "; finish the upgrade");
+        }
         if (header.getFormatLevel() != 0 && !store.formatLevel().hasReached(header.getFormatLevel())) {
-            // A cloud that has just started reaches the level within seconds.
             throw new BackupException(BackupException.Reason.BUSY,
                     "this hub needs format level " + header.getFormatLevel() + "; finish the upgrade");
         }

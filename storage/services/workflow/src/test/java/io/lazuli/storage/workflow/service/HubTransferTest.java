@@ -27,15 +27,19 @@ import io.lazuli.storage.workflow.Seeds;
 import io.lazuli.storage.workflow.client.Hubs;
 import io.lazuli.storage.workflow.directory.HubDirectory;
 import io.lazuli.storage.workflow.directory.HubLocation;
+import io.lazuli.storage.workflow.proto.EntityCounts;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
 import io.lazuli.storage.workflow.proto.HubSettings;
+import io.lazuli.storage.workflow.rows.EntityKeys;
+import io.lazuli.storage.workflow.rows.EntityQueue;
 import io.lazuli.storage.workflow.rows.HubRows;
 import io.lazuli.storage.workflow.rows.Term;
 import io.lazuli.storage.workflow.service.manage.HubsOfDeployments;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -133,6 +137,32 @@ class HubTransferTest {
     }
 
     @Test
+    void aHubWithDurableEntitiesKeepsTheirRowsAndCountsAndWaitsForItsFormatLevel() {
+        HubLocation from = fill(NAME, 0);
+        String id = "@account@Zoë";
+        EntityCounts counts = EntityCounts.newBuilder().setEntities(1).setWaitingOperations(2).setLocked(3)
+                .setFinishedOperations(4).setFailedSignals(5).build();
+        byte[] value = Header.newBuilder().setEntities(counts).build().toByteArray();
+        List<RowOp> rows = Stream.of(HubRows.header(), EntityKeys.head(id), EntityKeys.state(id), EntityKeys.lockRequest(id, 7),
+                EntityQueue.INBOX.key(id, 0), EntityQueue.HOLDER.key(id, 0), HubRows.openEpisode(id))
+                .<RowOp>map(key -> new RowOp.Put(key, value)).toList();
+        Blocking.await(
+                source.commit(new RowBatch(from.partition(), Blocking.await(source.claim(from.partition())).epoch(), rows)));
+        Item item = onlyItem(NAME);
+        assertEquals(3, item.properties().path("rowFormat").asInt());
+        assertEquals(Collections.nCopies(6, id), transfer.entries(frozen, item, "").values().stream().map(Entry::key).toList());
+
+        level.learn(FormatLevel.DURABLE_ENTITIES - 1);
+        assertEquals("this hub has durable entities, which need format level 29; finish the upgrade",
+                assertThrows(BackupException.class, () -> transfer.begin(item, ADD)).getMessage());
+        level.learn(FormatLevel.DURABLE_ENTITIES);
+        transfer.finish(written(item), item, ADD);
+
+        assertEquals(textOf(source.rowsOf(from.partition())), textOf(target.rowsOf(places().getFirst().partition())));
+        assertEquals(counts, Blocking.await(hubs.readHeader(places().getFirst())).getEntities());
+    }
+
+    @Test
     void aRestoreThatIsBegunAgainGivenUpOrAbandonedLeavesNoRow() {
         fill(NAME, 3);
         Item item = onlyItem(NAME);
@@ -216,7 +246,7 @@ class HubTransferTest {
             }
         }
         assertRefused(BackupException.Reason.FAILED, () -> transfer.write("0.M.other", List.of()));
-        item.properties().put("rowFormat", 3);
+        item.properties().put("rowFormat", 4);
         assertRefused(BackupException.Reason.FAILED, () -> transfer.check(item, ADD));
         room = false;
         assertThrows(StorageException.class, () -> transfer.write(handle, List.of(sound)));
@@ -258,9 +288,10 @@ class HubTransferTest {
         return Blocking.await(hubs.directory().locationsIn(0));
     }
 
-    /** Without the header, which comes first. */
+    /** Without the header. */
     private static List<String> textOf(List<Row> rows) {
-        return rows.stream().skip(1).map(row -> HexFormat.of().formatHex(row.key()) + Arrays.hashCode(row.value())).toList();
+        return rows.stream().filter(row -> !Arrays.equals(row.key(), HubRows.header()))
+                .map(row -> HexFormat.of().formatHex(row.key()) + Arrays.hashCode(row.value())).toList();
     }
 
     private static void assertRefused(BackupException.Reason reason, Executable call) {
