@@ -29,6 +29,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The port of a cloud in production mode that requires TLS. */
 @Tag(Area.WORKFLOWS)
@@ -79,6 +81,15 @@ class WorkflowPortTest {
         assertStartRefused(Code.NOT_FOUND, "has no hub 'other'", connect("other", token("", ALL, 0)));
         assertStartRefused(Code.PERMISSION_DENIED, "requires TLS",
                 new RawHub(Channels.plain(cloud.workflowEndpoint("node-1")), "orders", token("", ALL, 0)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SignalEntity, WRITE", "CleanEntityStorage, WRITE", "GetEntity, READ", "QueryEntities, READ",
+        "CompleteEntityTask, WORK", "AbandonTaskEntityWorkItem, WORK"})
+    void aCallForEntitiesNeedsItsRight(String method, Right right) throws IOException {
+        try (RawHub hub = connect("orders", token("", EnumSet.complementOf(EnumSet.of(right)), 0))) {
+            assertEquals(Code.PERMISSION_DENIED, RawHub.refusal(() -> hub.call(method, Nothing.newBuilder())).getCode());
+        }
     }
 
     @Test

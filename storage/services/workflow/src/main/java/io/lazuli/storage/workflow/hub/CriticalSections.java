@@ -45,7 +45,7 @@ final class CriticalSections {
         return HubReply.CHANGED;
     }
 
-    /** The SDKs unlock all entities of a section at once, each by an action of its own. So the first ends the section. */
+    /** The SDKs release a section as a whole, with one unlock for each entity. Python may omit some, so the first ends it. */
     static void end(Transition change, String sectionId) {
         openOf(change.workflow).forEach((taskId, section) -> {
             if (section.getId().equals(sectionId)) {

@@ -108,8 +108,8 @@ final class EntityChanges {
         QueuedLock waiting = change.entity.nextLockRequest();
         if (change.head.hasHolder() || waiting != null) {
             Parent holder = change.head.hasHolder() ? change.head.getHolder() : waiting.getHolder();
-            return new HubReply.Rejected(Reason.WRONG_STATUS, "the workflow '" + holder.getId() + "' holds or awaits the lock of '"
-                    + change.id + "'; wait for it, or terminate it");
+            return new HubReply.Rejected(Reason.WRONG_STATUS, "the workflow '" + holder.getId()
+                    + "' holds or awaits the lock of '" + change.id + "'; wait for it, or terminate it");
         }
         change.dropBatch();
         EntityQueue queue = deletion.getOfHolder() ? EntityQueue.HOLDER : EntityQueue.INBOX;
