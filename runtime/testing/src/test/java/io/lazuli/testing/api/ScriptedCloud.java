@@ -153,7 +153,7 @@ final class ScriptedCloud implements AutoCloseable {
         ScriptedAudit.routes().addTo(routes);
         ScriptedAuthority.routes(script).addTo(routes);
         ScriptedWorkflows workflows = new ScriptedWorkflows(script);
-        new WorkflowRoutes(workflows.hubs(), workflows.workflows(), workflows.bulk()).addTo(routes);
+        new WorkflowRoutes(workflows.hubs(), workflows.workflows(), workflows.bulk(), workflows.entities()).addTo(routes);
         api = AdminApi.start(vertx, settings, "127.0.0.1", 0, routes, metrics, console, ScriptedAccess.authority(routes, clock),
                 ScriptedPorts::new).toCompletableFuture().join();
     }

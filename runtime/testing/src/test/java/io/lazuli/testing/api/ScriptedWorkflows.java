@@ -1,23 +1,34 @@
 package io.lazuli.testing.api;
 
 import io.lazuli.api.workflow.BulkApi;
+import io.lazuli.api.workflow.DurableEntityApi;
 import io.lazuli.api.workflow.HubApi;
 import io.lazuli.api.workflow.WorkflowApi;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.WorkflowException;
+import io.lazuli.storage.workflow.client.EntitySnapshot;
+import io.lazuli.storage.workflow.client.HubEntities;
 import io.lazuli.storage.workflow.client.Snapshot;
 import io.lazuli.storage.workflow.hub.HubReply;
 import io.lazuli.storage.workflow.proto.Child;
+import io.lazuli.storage.workflow.proto.EntityFault;
+import io.lazuli.storage.workflow.proto.EntityHead;
 import io.lazuli.storage.workflow.proto.Event;
 import io.lazuli.storage.workflow.proto.Failed;
 import io.lazuli.storage.workflow.proto.Failure;
 import io.lazuli.storage.workflow.proto.Head;
+import io.lazuli.storage.workflow.proto.OperationQueue;
+import io.lazuli.storage.workflow.proto.Parent;
+import io.lazuli.storage.workflow.proto.QueuedLock;
+import io.lazuli.storage.workflow.proto.QueuedOperation;
 import io.lazuli.storage.workflow.proto.Signal;
 import io.lazuli.storage.workflow.proto.Started;
 import io.lazuli.storage.workflow.proto.TaskScheduled;
 import io.lazuli.storage.workflow.proto.Timer;
 import io.lazuli.storage.workflow.rows.History;
 import io.lazuli.storage.workflow.service.manage.BulkOperations;
+import io.lazuli.storage.workflow.service.manage.EntityOperations;
+import io.lazuli.storage.workflow.service.manage.EntityViews;
 import io.lazuli.storage.workflow.service.manage.HistoryPages;
 import io.lazuli.storage.workflow.service.manage.HubOperations;
 import io.lazuli.storage.workflow.service.manage.Views;
@@ -54,7 +65,7 @@ record ScriptedWorkflows(Script script) {
             new HubReply.WorkView(2, 55, 1, true, false, "10.0.0.7:4711", 0)));
     private static final HubApi.Hub HUB =
             new HubApi.Hub("deployment-shop", "shop", 9, 3_600, false, Map.of("Running", 1L), 320, 1,
-            List.of(new HubApi.Unserved("workflow", "order", "2", "worker", 1, 60)), null, null);
+            List.of(new HubApi.Unserved("workflow", "order", "2", "worker", 1, 60)), null, null, null);
 
     HubOperations hubs() {
         return script.fake(HubOperations.class, Map.of(
@@ -68,6 +79,22 @@ record ScriptedWorkflows(Script script) {
                             request.maxItemMib());
                 },
                 "token", new HubApi.Token("lzw1.shop.orders.r.99.signature", "shop", "orders", List.of("read"), 2, 99L)));
+    }
+
+    /** One that is locked, and whose holder's call no worker takes. */
+    EntityOperations entities() {
+        Parent holder = Parent.newBuilder().setId("order/1").build();
+        EntityHead head = EntityHead.newBuilder().setId("@account@a/1").setModifiedMillis(20).setStateful(true).setStateBytes(2)
+                .setHolder(holder).setLockedMillis(30).setHolderQueue(OperationQueue.newBuilder().setTo(1)).setLockRequests(1)
+                .setLastFault(EntityFault.newBuilder().setOperation("add").setMessage("Error: no number").setMillis(20)).build();
+        HubEntities.Waiting waiting = new HubEntities.Waiting(
+                List.of(QueuedOperation.newBuilder().setName("add").setInput(Events.text("5")).setCall(true).setSender(holder)
+                        .setMillis(40).build()),
+                List.of(QueuedLock.newBuilder().setHolder(Parent.newBuilder().setId("order/2")).setSinceMillis(50).build()));
+        DurableEntityApi.EntityDetail detail = EntityViews.detail(
+                new EntitySnapshot(head, Optional.of("12")), waiting, new HubReply.OpenWork(false, WORK.items().subList(0, 1)));
+        return script.fake(EntityOperations.class, Map.of("show", detail, "clean", new DurableEntityApi.Cleaned(1, "more"),
+                "list", new DurableEntityApi.EntityPage(List.of(detail.entity()), "more")));
     }
 
     BulkOperations bulk() {

@@ -45,7 +45,8 @@ public final class HubApi {
             HUB, Permission.OPERATE, CreateHub.class, Created.class,
             "Creates a hub, or changes the given settings of one that exists").answering(201, 200).on(Target.ACCOUNT);
     public static final Endpoint<OfHub, Empty> DELETE = Endpoint.delete(
-            HUB, Permission.OWN, OfHub.class, Empty.class, "Deletes a hub with all its workflows").on(Target.ACCOUNT);
+            HUB, Permission.OWN, OfHub.class, Empty.class,
+            "Deletes a hub with all its workflows and durable entities").on(Target.ACCOUNT);
     public static final Endpoint<OfHub, Changed> RESUME = Endpoint.post(
             HUB + "/resume", Permission.OPERATE, OfHub.class, Changed.class,
             "Lets a restored hub hand out work and fire timers").on(Target.ACCOUNT);
@@ -71,13 +72,20 @@ public final class HubApi {
      * @param deployment that owns it
      * @param retentionSeconds for how long finished workflows are kept
      * @param counts of its workflows by status; a status that none has is left out
-     * @param bytes of all their events
+     * @param bytes of all their events, and of the states and operations of durable entities
      * @param workers that are connected; null if the hub has not answered in time, and {@code unserved} is empty then
      * @param stepTimeoutSeconds as in {@link CreateHub}, if it is set; so is {@code maxItemMib}
+     * @param entities null unless a durable entity of the hub has ever been addressed
      */
     public record Hub(String name, @Omittable String deployment, long createdMillis, long retentionSeconds, boolean paused,
             Map<String, Long> counts, long bytes, @Omittable Integer workers, List<Unserved> unserved,
-            @Omittable Long stepTimeoutSeconds, @Omittable Integer maxItemMib) {}
+            @Omittable Long stepTimeoutSeconds, @Omittable Integer maxItemMib, @Omittable EntityCounts entities) {}
+
+    /**
+     * @param count of the durable entities that have a state
+     * @param waitingOperations without scheduled signals that are not due
+     */
+    public record EntityCounts(long count, long waitingOperations, long locked) {}
 
     public record Workers(List<Worker> workers) {}
 
@@ -88,7 +96,7 @@ public final class HubApi {
      *     for a step that may have crashed its instance
      * @param sinceMillis when it has connected, or the hub has last moved
      * @param episodes that it works on now, as {@code steps}
-     * @param names the first of the {@code nameCount} that it serves; none if it serves all
+     * @param names the first of the {@code nameCount} that it serves; none if it serves all. Those of entities begin with @
      */
     public record Worker(String label, @Omittable String code, String state, long sinceMillis, int episodes, int steps,
             int maxSteps, List<String> names, int nameCount) {}
@@ -96,7 +104,7 @@ public final class HubApi {
     /**
      * A name whose work waits, because no connected worker takes it.
      *
-     * @param kind {@code workflow} or {@code step}
+     * @param kind {@code workflow}, {@code step} or {@code entity}
      * @param cause {@code worker} if none has the name, {@code held} if all their code has held the workflows, {@code large}
      *     if the histories are too large for the workers
      * @param sinceMillis of the next in line; 0 if that is not known

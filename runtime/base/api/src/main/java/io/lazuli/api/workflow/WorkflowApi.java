@@ -26,6 +26,9 @@ public final class WorkflowApi {
     /** Of a {@link Filter}. Each is one more index to read. */
     public static final int MAX_FILTER_TAGS = 16;
 
+    /** The end of the year 9999. */
+    static final long MAX_TIME_MILLIS = 253_402_300_799_000L;
+
     private static final String ALL = HubApi.HUB + "/workflows";
     private static final String ONE = HubApi.HUB + "/workflow";
 
@@ -115,7 +118,7 @@ public final class WorkflowApi {
             @InQuery(value = "Empty for a random one", fallback = "") String id,
             @InQuery(ignoresEmpty = true) String version,
             @InQuery(value = "It stays Pending until then", ignoresEmpty = true)
-            @Range(max = 253_402_300_799_000L) Long startAtMillis,
+            @Range(max = MAX_TIME_MILLIS) Long startAtMillis,
             @InQuery(value = "KEY=VALUE", name = "tag") List<String> tags,
             @InQuery(value = "Whether a finished workflow of this id is replaced", fallback = "false") Boolean replace,
             @InBody(value = "The input", optional = true, maxBytes = MAX_PAYLOAD_BYTES) byte[] input) {}
@@ -172,14 +175,17 @@ public final class WorkflowApi {
 
     /**
      * @param type Started, EpisodeStarted, TaskScheduled, TaskCompleted, TaskFailed, TimerCreated, TimerFired, ChildCreated,
-     *     ChildCompleted, ChildFailed, SignalSent, Signal, Suspended, Resumed, Rewound, LimitExceeded, Terminated or Ended
+     *     ChildCompleted, ChildFailed, SignalSent, Signal, Suspended, Resumed, Rewound, LimitExceeded, Terminated or Ended;
+     *     or EntitySignaled, EntityCalled, EntityCompleted, EntityFailed, LockRequested, LockGranted or UnlockSent
      * @param step the id of the action that it is or answers
      * @param workflowId of a child, or of the receiver of a signal
      * @param status with which the workflow has ended
+     * @param entityIds of the durable entities that it addresses
      */
     public record HistoryEvent(String type, long timeMillis, @Omittable Integer step, @Omittable String name,
             @Omittable String version, @Omittable String payload, @Omittable Failure failure, @Omittable Long fireAtMillis,
-            @Omittable String workflowId, @Omittable Map<String, String> tags, @Omittable String status) {}
+            @Omittable String workflowId, @Omittable Map<String, String> tags, @Omittable String status,
+            @Omittable List<String> entityIds) {}
 
     public record SendSignal(
             @InPath @Named(Name.ACCOUNT) String account,

@@ -27,13 +27,13 @@ public record WorkflowDetail(
     public record Round(long startMillis, long endMillis, int historyEvents) {}
 
     /**
-     * Something that an open workflow waits for.
+     * Something that an open workflow or a durable entity waits for.
      *
-     * @param kind hub, resume, code, start, worker, step, child, timer or signal
+     * @param kind hub, resume, code, start, worker, step, child, timer, signal, or the call or lock of a durable entity
      * @param text says it to people, and follows "It waits for"
      * @param stuck whether it lasts until a person acts or another worker comes
-     * @param name of the workflow, step or child
-     * @param workflowId of the child
+     * @param name of the workflow, step, child or operation
+     * @param workflowId of the child, or of the holder of the entity's lock
      * @param untilMillis of a timer or a scheduled start
      * @param worker that has the item, since {@code outSinceMillis}
      * @param deliveries of the item since its hub has last moved
@@ -41,22 +41,25 @@ public record WorkflowDetail(
      */
     public record Wait(String kind, String text, long sinceMillis, boolean stuck, @Omittable String name,
             @Omittable String workflowId, @Omittable Long untilMillis, @Omittable String worker, @Omittable Long outSinceMillis,
-            @Omittable Integer deliveries, @Omittable Integer crashes) {}
+            @Omittable Integer deliveries, @Omittable Integer crashes, @Omittable String entityId) {}
 
     /**
      * One thing that has happened. The attempts of a step or child are one entry, with the timers between them.
      *
-     * @param kind started, step, child, timer, signal, sent, suspended, resumed, rewound, limit or ended
+     * @param kind started, step, child, timer, signal, sent, suspended, resumed, rewound, limit or ended; and for durable
+     *     entities sent, call, lock or unlock
      * @param state open, done, failed, or dropped if the workflow has ended first. A signal is open until the code has got it
-     * @param name of the workflow, step, child or signal; the status of an end
+     * @param name of the workflow, step, child, signal or operation; the status of an end
      * @param workflowId of the child, or of the receiver of a signal
      * @param input also the payload of a signal, the reason of a suspension or a rewind, and the limit that was passed
      * @param shortened whether a text has lost its end. The history has all of it
      * @param attempts the last ones of {@code attemptCount}
+     * @param entityIds of the durable entities that it addresses
      */
     public record Entry(String kind, String state, @Omittable String name, long startMillis, @Omittable Long endMillis,
             @Omittable Long fireAtMillis, @Omittable String workflowId, @Omittable String input, @Omittable String result,
-            @Omittable Failure failure, boolean shortened, int attemptCount, List<Attempt> attempts) {}
+            @Omittable Failure failure, boolean shortened, int attemptCount, List<Attempt> attempts,
+            @Omittable List<String> entityIds) {}
 
     /**
      * @param step the id of its action in the history

@@ -53,6 +53,11 @@ public final class HubEntities {
         return hub.hubs().retries.reached(FormatLevel.DURABLE_ENTITIES, "durable entities");
     }
 
+    /** Fails with {@code NODES_TOO_OLD} unless the cloud can have entities. */
+    public CompletionStage<Void> checkLevel() {
+        return levelReached(hub);
+    }
+
     /**
      * Completes when the signal is durable. Fails with {@code LIMIT} while the entity's inbox is full. A request that has an id
      * counts once if it is repeated within seconds, as gRPC does after a broken connection.

@@ -11,6 +11,7 @@ import io.lazuli.service.projects.Projects;
 import io.lazuli.storage.workflow.client.Hubs;
 import io.lazuli.storage.workflow.service.manage.Backing;
 import io.lazuli.storage.workflow.service.manage.BulkAdmin;
+import io.lazuli.storage.workflow.service.manage.EntityAdmin;
 import io.lazuli.storage.workflow.service.manage.HubAdmin;
 import io.lazuli.storage.workflow.service.manage.HubsOfDeployments;
 import io.lazuli.storage.workflow.service.manage.WorkflowAdmin;
@@ -32,7 +33,8 @@ public final class NodeWorkflowRoutes implements Service {
                     HubsOfDeployments.of(node.require(Projects.class), node.require(ConfiguredAccounts.class).home().account()),
                     node.place().development(), node.clock());
             new WorkflowRoutes(new HubAdmin(backing, retentionMillis),
-                    new WorkflowAdmin(backing, node.require(Hooks.RoleKinds.class)), new BulkAdmin(backing)).addTo(routes);
+                    new WorkflowAdmin(backing, node.require(Hooks.RoleKinds.class)), new BulkAdmin(backing),
+                    new EntityAdmin(backing)).addTo(routes);
         });
     }
 }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * What the routes work on.
  *
- * @param development whether hubs appear at their first start of a workflow
+ * @param development whether hubs appear at their first start of a workflow, or signal to an entity
  */
 public record Backing(Hubs hubs, AccountKeys keys, HubsOfDeployments ofDeployments, boolean development, Clock clock) {
 

@@ -5,8 +5,11 @@ import io.lazuli.api.ApiException;
 import io.lazuli.api.workflow.Failure;
 import io.lazuli.api.workflow.WorkflowApi.HistoryEvent;
 import io.lazuli.api.workflow.WorkflowApi.HistoryPage;
+import io.lazuli.storage.workflow.EntityIds;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.proto.Ended;
+import io.lazuli.storage.workflow.proto.EntityCall;
+import io.lazuli.storage.workflow.proto.EntitySignal;
 import io.lazuli.storage.workflow.proto.Event;
 import io.lazuli.storage.workflow.proto.Remark;
 import io.lazuli.storage.workflow.proto.StartedOrBuilder;
@@ -77,13 +80,14 @@ public final class HistoryPages {
                     .payload(event.getSignalSent().hasInput(), event.getSignalSent().getInput()).as("SignalSent");
             case SIGNAL -> parts.named(event.getSignal().getName())
                     .payload(event.getSignal().hasInput(), event.getSignal().getInput()).as("Signal");
-            case ENTITY_SIGNALED -> parts.named(event.getEntitySignaled().getOperation()).as("EntitySignaled");
-            case ENTITY_CALLED -> parts.named(event.getEntityCalled().getOperation()).as("EntityCalled");
-            case ENTITY_COMPLETED -> parts.as("EntityCompleted");
+            case ENTITY_SIGNALED -> parts.signal(event.getEntitySignaled()).as("EntitySignaled");
+            case ENTITY_CALLED -> parts.call(event.getEntityCalled()).as("EntityCalled");
+            case ENTITY_COMPLETED -> parts.payload(event.getEntityCompleted().hasResult(), event.getEntityCompleted().getResult())
+                    .as("EntityCompleted");
             case ENTITY_FAILED -> parts.failure(event.getEntityFailed().getFailure()).as("EntityFailed");
-            case LOCK_REQUESTED -> parts.as("LockRequested");
+            case LOCK_REQUESTED -> parts.to(event.getLockRequested().getEntitiesList()).as("LockRequested");
             case LOCK_GRANTED -> parts.as("LockGranted");
-            case UNLOCK_SENT -> parts.as("UnlockSent");
+            case UNLOCK_SENT -> parts.to(List.of(event.getUnlockSent().getTarget().getValue())).as("UnlockSent");
             case SUSPENDED -> parts.remark(event.getSuspended()).as("Suspended");
             case RESUMED -> parts.remark(event.getResumed()).as("Resumed");
             case REWOUND -> parts.remark(event.getRewound()).as("Rewound");
@@ -112,6 +116,7 @@ public final class HistoryPages {
         private String workflowId;
         private Map<String, String> tags;
         private String status;
+        private List<String> entityIds;
 
         Parts(Event event) {
             this.event = event;
@@ -125,10 +130,26 @@ public final class HistoryPages {
             return call(call.getName(), call.getVersion(), call.getTagsMap()).payload(call.hasInput(), call.getInput());
         }
 
+        Parts call(EntityCall call) {
+            return named(call.getOperation()).to(List.of(call.getTarget().getValue())).payload(call.hasInput(), call.getInput());
+        }
+
         private Parts call(String callee, StringValue itsVersion, Map<String, String> itsTags) {
             version = itsVersion.getValue().isEmpty() ? null : itsVersion.getValue();
             tags = itsTags.isEmpty() ? null : new TreeMap<>(itsTags);
             return named(callee);
+        }
+
+        Parts signal(EntitySignal signal) {
+            fireAtMillis = signal.hasDue() ? Events.millis(signal.getDue()) : null;
+            return named(signal.getOperation()).to(List.of(signal.getTarget().getValue()))
+                    .payload(signal.hasInput(), signal.getInput());
+        }
+
+        /** In the form and the order in which the hub locks them. */
+        Parts to(List<String> entities) {
+            entityIds = entities.isEmpty() ? null : entities.stream().map(EntityIds::normalized).distinct().sorted().toList();
+            return this;
         }
 
         Parts named(String text) {
@@ -173,7 +194,7 @@ public final class HistoryPages {
         HistoryEvent as(String type) {
             int step = Math.max(event.getId(), Events.stepOf(event));
             return new HistoryEvent(type, Events.floorMillis(event.getTime()), step < 0 ? null : step, name, version, payload,
-                    failure, fireAtMillis, workflowId, tags, status);
+                    failure, fireAtMillis, workflowId, tags, status, entityIds);
         }
     }
 }

@@ -10,6 +10,7 @@ import io.lazuli.storage.workflow.Right;
 import io.lazuli.storage.workflow.WorkflowException;
 import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.hub.HubReply;
+import io.lazuli.storage.workflow.proto.EntityCounts;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
 import io.lazuli.storage.workflow.rows.Phase;
@@ -137,7 +138,8 @@ public record HubAdmin(Backing backing, long retentionMillis) implements HubOper
                         retentionSeconds(entry), header.getPaused(), counts(header), header.getBytes(),
                         overview.map(HubReply.Overview::workers).orElse(null),
                         overview.stream().flatMap(known -> known.lanes().stream()).filter(lane -> !lane.served())
-                                .map(HubAdmin::unserved).toList(), stepTimeoutSeconds(header), maxItemMib(header)));
+                                .map(HubAdmin::unserved).toList(), stepTimeoutSeconds(header), maxItemMib(header),
+                        entities(header)));
     }
 
     private long retentionSeconds(HubEntry entry) {
@@ -166,8 +168,15 @@ public record HubAdmin(Backing backing, long retentionMillis) implements HubOper
         return counts;
     }
 
+    private static HubApi.EntityCounts entities(Header header) {
+        EntityCounts counts = header.getEntities();
+        return !header.hasEntities() ? null
+                : new HubApi.EntityCounts(counts.getEntities(), counts.getWaitingOperations(), counts.getLocked());
+    }
+
     private static HubApi.Unserved unserved(HubReply.LaneView lane) {
-        return new HubApi.Unserved(lane.episodes() ? "workflow" : "step", lane.name(),
+        return new HubApi.Unserved(lane.entities() ? "entity" : lane.episodes() ? "workflow" : "step",
+                lane.entities() ? EntityViews.nameOf(lane.name()) : lane.name(),
                 lane.version().isEmpty() ? null : lane.version(), lane.held() ? "held" : lane.large() ? "large" : "worker",
                 lane.open(), lane.oldestMillis());
     }

@@ -69,7 +69,7 @@ final class Line {
         return new Entry(kind, state, ends ? action.status() : action.name(), tries.getFirst().action.timeMillis(),
                 isOpen() ? null : outcome.timeMillis(), action.fireAtMillis(), action.workflowId(), cut(input), cut(result),
                 shortFailure, !Objects.equals(input, cut(input)) || !Objects.equals(result, cut(result))
-                        || !Objects.equals(failure, shortFailure), calls ? tries.size() : 0, attempts);
+                        || !Objects.equals(failure, shortFailure), calls ? tries.size() : 0, attempts, action.entityIds());
     }
 
     /** In one short line. */
@@ -84,7 +84,8 @@ final class Line {
                 outcome == null || outcome.failure() == null ? null : error(outcome.failure()));
     }
 
-    private static String cut(String text) {
+    /** Null for null. */
+    static String cut(String text) {
         return text == null ? null : Events.shortened(text, MAX_PAYLOAD_CHARS);
     }
 }

@@ -71,9 +71,13 @@ final class Timeline {
                 failedCallsByTimer.put(timer, present);
             }
             case TASK_COMPLETED, TASK_FAILED, CHILD_COMPLETED, CHILD_FAILED, TIMER_FIRED -> answer(event);
+            case ENTITY_CALLED -> open.put(event.step(), begin("call", event).last());
+            case LOCK_REQUESTED -> open.put(event.step(), begin("lock", event).last());
+            case ENTITY_COMPLETED, ENTITY_FAILED, LOCK_GRANTED -> answer(event);
+            case UNLOCK_SENT -> moment("unlock", event);
             case SIGNAL -> begin("signal", event).last().outcome = taken ? event : null;
             case STARTED -> moment("started", event);
-            case SIGNAL_SENT -> moment("sent", event);
+            case SIGNAL_SENT, ENTITY_SIGNALED -> moment("sent", event);
             case SUSPENDED -> moment("suspended", event);
             case RESUMED -> moment("resumed", event);
             case REWOUND -> moment("rewound", event);

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 /** Puts workflows into the API's form. Pure. */
 public final class Views {
 
-    private static final int MAX_WAITS = 20;
+    static final int MAX_WAITS = 20;
 
     private Views() {}
 
@@ -44,14 +44,19 @@ public final class Views {
                 head.getUpdatedMillis(), completedMillis(head), parentId(head), unserved, problem);
     }
 
-    /** @param request chooses the part of the timeline */
+    /** Without what only durable entities can tell. */
     public static WorkflowDetail detail(History history, Optional<String> customStatus, HubReply.OpenWork work,
-            boolean cancelable,
-            WorkflowApi.ShowWorkflow request) {
+            boolean cancelable, WorkflowApi.ShowWorkflow request) {
+        return detail(history, customStatus, work, EntityWaits.UNKNOWN, cancelable, request);
+    }
+
+    /** @param request chooses the part of the timeline */
+    static WorkflowDetail detail(History history, Optional<String> customStatus, HubReply.OpenWork work, EntityWaits entities,
+            boolean cancelable, WorkflowApi.ShowWorkflow request) {
         Head head = history.head();
         boolean finished = Phase.of(head).isFinished();
         List<Line> lines = Timeline.of(history);
-        List<Wait> waits = Waits.of(history, lines, work);
+        List<Wait> waits = Waits.of(history, lines, work, entities);
         int from = Math.clamp(Objects.requireNonNullElse(request.from(), lines.size() - request.maxEntries()), 0, lines.size());
         Optional<HistoryEvent> start = firstOf(lines, "started");
         Optional<HistoryEvent> end = firstOf(lines, "ended");

@@ -5,6 +5,7 @@ import com.google.protobuf.StringValue;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.workflow.WorkflowApi;
+import io.lazuli.storage.workflow.EntityIds;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.client.Selection;
 import io.lazuli.storage.workflow.rows.Phase;
@@ -65,6 +66,26 @@ final class Words {
         return new Selection(phases, Objects.requireNonNullElse(filter.fromMillis(), 0L),
                 Objects.requireNonNullElse(filter.toMillis(), Selection.END_OF_TIME), filter.prefix(), filter.name(), tags,
                 Optional.empty());
+    }
+
+    /** Its first @ may be missing. */
+    static String entityId(String text) {
+        String id = EntityIds.normalized(text);
+        if (!EntityIds.isWellFormed(id)) {
+            throw ApiException.invalid("the id of a durable entity has the form @name@key, unlike " + quoted(text));
+        }
+        return id;
+    }
+
+    /** How the ids of a list begin. Both texts may be empty. */
+    static String entityPrefix(String name, String prefix) {
+        if (!name.isEmpty() && !prefix.isEmpty()) {
+            throw ApiException.invalid("give a name or a prefix, not both; a prefix such as @name@k includes the name");
+        }
+        if (name.lastIndexOf('@') > 0) {
+            throw ApiException.invalid("the name of a durable entity has no @, unlike " + quoted(name) + "; give it as a prefix");
+        }
+        return name.isEmpty() ? prefix : name + "@";
     }
 
     /** Empty for an empty body. */

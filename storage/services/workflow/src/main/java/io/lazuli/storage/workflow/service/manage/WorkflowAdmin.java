@@ -82,8 +82,8 @@ public record WorkflowAdmin(Backing backing, Hooks.RoleKinds roleKinds) implemen
                     open ? hub.openWork(id) : CompletableFuture.completedStage(new HubReply.OpenWork(false, List.of()));
             CompletionStage<Boolean> cancelable =
                     open ? isOfRole(hub.name(), head.getName()) : CompletableFuture.completedStage(false);
-            return customStatus.thenCompose(status -> work.thenCombine(cancelable,
-                    (items, may) -> Views.detail(history, status, items, may, request)));
+            return EntityWaits.read(hub, history).thenCompose(entities -> customStatus.thenCompose(status ->
+                    work.thenCombine(cancelable, (items, may) -> Views.detail(history, status, items, entities, may, request))));
         });
     }
 

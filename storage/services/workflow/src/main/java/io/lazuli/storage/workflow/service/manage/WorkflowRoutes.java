@@ -7,13 +7,14 @@ import io.lazuli.api.Empty;
 import io.lazuli.api.Routes;
 import io.lazuli.api.workflow.BulkApi;
 import io.lazuli.api.workflow.Changed;
+import io.lazuli.api.workflow.DurableEntityApi;
 import io.lazuli.api.workflow.HubApi;
 import io.lazuli.api.workflow.WorkflowApi;
 import io.lazuli.storage.workflow.WorkflowException;
 import java.util.concurrent.CompletionStage;
 
-/** Serves the endpoints of hubs and workflows, and words their errors. */
-public record WorkflowRoutes(HubOperations hubs, WorkflowOperations workflows, BulkOperations bulk) {
+/** Serves the endpoints of hubs, workflows and durable entities, and words their errors. */
+public record WorkflowRoutes(HubOperations hubs, WorkflowOperations workflows, BulkOperations bulk, EntityOperations entities) {
 
     public void addTo(Routes routes) {
         routes.explain(WorkflowException.class, WorkflowRoutes::error);
@@ -45,6 +46,12 @@ public record WorkflowRoutes(HubOperations hubs, WorkflowOperations workflows, B
         routes.serve(BulkApi.SIGNAL, (request, call) -> noted(bulk.signal(request), call));
         routes.serve(BulkApi.TERMINATE, (request, call) -> noted(bulk.terminate(request), call));
         routes.serve(BulkApi.REWIND, (request, call) -> noted(bulk.rewind(request), call));
+
+        routes.serve(DurableEntityApi.LIST, entities::list);
+        routes.serve(DurableEntityApi.CLEAN, entities::clean);
+        routes.serve(DurableEntityApi.SHOW, entities::show);
+        routes.serve(DurableEntityApi.DELETE, request -> entities.delete(request).thenApply(done -> new Changed(true)));
+        routes.serve(DurableEntityApi.SIGNAL, request -> entities.signal(request).thenApply(done -> new Changed(true)));
     }
 
     private static CompletionStage<BulkApi.Report> noted(CompletionStage<BulkApi.Report> work, Call call) {
