@@ -19,6 +19,7 @@ import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.InputText;
 import io.lazuli.cli.terminal.NumberOptions;
+import io.lazuli.cli.workflow.WorkflowCommand;
 import io.lazuli.net.certificate.Pem;
 import io.lazuli.net.client.Trust;
 import java.io.IOException;
@@ -125,8 +126,9 @@ public final class Main implements Runnable, GlobalOptions {
         Failure failure = new Failure(console, arguments);
         return new Main(services, console, environment).commandLine(arguments).setOut(console.writer())
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                // The arguments of a job reach it as they are.
-                .setExpandAtFiles(!List.of(arguments).contains(RunCommand.NAME) && !isExec(arguments))
+                // The arguments of a job reach it as they are, and the id of a durable entity begins with @.
+                .setExpandAtFiles(!List.of(arguments).contains(RunCommand.NAME) && !isCommand(arguments, ExecCommand.NAME)
+                        && !isCommand(arguments, WorkflowCommand.NAME, WorkflowCommand.ENTITY))
                 .setParameterExceptionHandler((e, args) -> failure.misunderstood(e))
                 .setExecutionExceptionHandler((e, command, result) -> failure.failed(e))
                 .setExecutionStrategy(Main::executeParsed)
@@ -134,12 +136,17 @@ public final class Main implements Runnable, GlobalOptions {
     }
 
     /** Only global options come before a command, and each has one value. */
-    private static boolean isExec(String... arguments) {
+    private static boolean isCommand(String[] arguments, String... words) {
         int index = 0;
-        while (index < arguments.length && arguments[index].startsWith("--")) {
-            index += arguments[index].contains("=") ? 1 : 2;
+        for (String word : words) {
+            while (index < arguments.length && arguments[index].startsWith("--")) {
+                index += arguments[index].contains("=") ? 1 : 2;
+            }
+            if (index >= arguments.length || !arguments[index++].equals(word)) {
+                return false;
+            }
         }
-        return index < arguments.length && arguments[index].equals(ExecCommand.NAME);
+        return true;
     }
 
     private static int executeParsed(ParseResult given) {

@@ -11,6 +11,7 @@ import io.lazuli.service.Hooks;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.projects.Departure;
 import io.lazuli.service.projects.DeploymentAccounts;
+import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.workflow.AccessToken;
 import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.SignedHubName;
@@ -18,6 +19,9 @@ import io.lazuli.storage.workflow.client.Hubs;
 import io.lazuli.storage.workflow.client.LegacyHubs;
 import io.lazuli.storage.workflow.directory.HubDirectory;
 import io.lazuli.storage.workflow.directory.HubLocation;
+import io.lazuli.storage.workflow.proto.EntityCounts;
+import io.lazuli.storage.workflow.proto.Header;
+import io.lazuli.storage.workflow.rows.HubRows;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -60,24 +64,40 @@ record DeploymentHubs(
                 new AccessToken(hub.account(), hub.name(), SignedHubName.RIGHTS, 0).signedWith(key));
     }
 
-    /** A hub without workflows is deleted. Instances would make it again, or fill it meanwhile. */
+    /** A hub without workflows and durable entities is deleted. Instances would make it again, or fill it meanwhile. */
     @Override
     public CompletionStage<Optional<String>> prepare(String deployment, boolean running) {
         return ofProjects.get().of(deployment).thenApply(account -> nameOf(account, deployment))
                 .thenCompose(hub -> hubs.directory().find(hub).thenCompose(found -> found.isEmpty()
                         ? CompletableFuture.completedStage(Optional.empty())
-                        : hubs.readHeader(HubLocation.of(hub.account(), found.get())).thenCompose(header -> leave(
-                                hub, deployment, header.getCountsMap().values().stream().mapToLong(Long::longValue).sum(),
-                                running))));
+                        : leave(hub, deployment, HubLocation.of(hub.account(), found.get()), running)));
     }
 
-    private CompletionStage<Optional<String>> leave(HubName hub, String deployment, long workflows, boolean running) {
+    private CompletionStage<Optional<String>> leave(HubName hub, String deployment, HubLocation location, boolean running) {
         String has = "'" + deployment + "' has a hub in account '" + hub.account() + "', which cannot move with it; ";
-        if (workflows > 0) {
-            return CompletableFuture.completedStage(Optional.of(has + "let its workflows end and purge them first"));
+        return hubs.readHeader(location).thenCompose(header -> hasEntities(location, header).thenCompose(entities -> {
+            if (header.getCountsMap().values().stream().anyMatch(count -> count > 0)) {
+                return CompletableFuture.completedStage(Optional.of(has + "let its workflows end and purge them first"));
+            }
+            if (entities) {
+                return CompletableFuture.completedStage(Optional.of(has + "it has durable entities or signals to them. If none "
+                        + "of it is needed, stop the deployment and run 'lazuli workflow hub delete --deployment " + deployment
+                        + "'"));
+            }
+            return running ? CompletableFuture.completedStage(Optional.of(has + "it is empty, so 'lazuli stop " + deployment
+                    + "' is enough")) : hubs.delete(hub).thenApply(deleted -> Optional.empty());
+        }));
+    }
+
+    /** No count has the scheduled signals, which are mail. Mail that is delivered meanwhile changes the header. */
+    private CompletionStage<Boolean> hasEntities(HubLocation location, Header header) {
+        EntityCounts counts = header.getEntities();
+        boolean counted = counts.getEntities() > 0 || counts.getWaitingOperations() > 0 || counts.getLocked() > 0;
+        if (counted || !header.hasEntities()) {
+            return CompletableFuture.completedStage(counted);
         }
-        return running ? CompletableFuture.completedStage(Optional.of(has + "it is empty, so 'lazuli stop " + deployment
-                + "' is enough")) : hubs.delete(hub).thenApply(deleted -> Optional.empty());
+        return hubs.rows(location).page(RowRange.ascending(HubRows.first(HubRows.LONG_MAIL), HubRows.end(HubRows.MAIL), 1))
+                .thenCompose(mail -> hubs.readHeader(location).thenApply(now -> !mail.rows().isEmpty() || !now.equals(header)));
     }
 
     @Override
@@ -143,7 +163,8 @@ record DeploymentHubs(
                 .map(deployment -> new IsolationApi.Finding(
                         "the programs of " + deployment + " still keep their workflows in " + home + ", outside their project",
                         "whoever may use that account can read and change them",
-                        "run 'lazuli restart " + deployment + "' once all nodes are upgraded. When the workflows have ended, run"
+                        "run 'lazuli restart " + deployment + "' once all nodes are upgraded. When the workflows have ended"
+                                + " and no durable entity there is needed, run"
                                 + " 'lazuli workflow hub delete " + HubName.ofDeployment(home, deployment).name() + " --account "
                                 + home + "'; the programs then use the hub of their project")).toList());
     }

@@ -72,7 +72,7 @@ record ScriptedWorkflows(Script script) {
                 "list", new HubApi.HubPage(List.of(HUB), "more"), "show", HUB, "resume", true,
                 "names", new HubApi.Names(List.of(HUB.name(), "orders")),
                 "workers", new HubApi.Workers(
-                        List.of(new HubApi.Worker("shop/orders#0", "v2", "active", 9, 1, 2, 16, List.of("order"), 1))),
+                        List.of(new HubApi.Worker("shop/orders#0", "v2", "active", 9, 1, 2, 16, List.of("order"), 1)), null),
                 "create", (Reply) given -> {
                     HubApi.CreateHub request = (HubApi.CreateHub) given[0];
                     return new HubApi.Created("orders", request.retentionSeconds() == null, 3_600, request.stepTimeoutSeconds(),

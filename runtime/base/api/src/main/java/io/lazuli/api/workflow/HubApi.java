@@ -87,7 +87,8 @@ public final class HubApi {
      */
     public record EntityCounts(long count, long waitingOperations, long locked) {}
 
-    public record Workers(List<Worker> workers) {}
+    /** @param unservedEntities null if there are none. Even a worker for all names may lack a durable entity */
+    public record Workers(List<Worker> workers, @Omittable List<Unserved> unservedEntities) {}
 
     /**
      * @param label the instance of a role, or the address of a program
@@ -95,7 +96,7 @@ public final class HubApi {
      * @param state {@code active}; {@code draining}; {@code silent} if its node is late; or {@code isolated} while it is kept
      *     for a step that may have crashed its instance
      * @param sinceMillis when it has connected, or the hub has last moved
-     * @param episodes that it works on now, as {@code steps}
+     * @param episodes that it works on now, with the batches of entities, as {@code steps}
      * @param names the first of the {@code nameCount} that it serves; none if it serves all. Those of entities begin with @
      */
     public record Worker(String label, @Omittable String code, String state, long sinceMillis, int episodes, int steps,

@@ -46,8 +46,13 @@ abstract class AccountCall extends CloudCommand {
             return 0;
         } catch (AdminException e) {
             throw e.code().equals("HubNotFound") && !json ? new CliException(e.getMessage() + "; " + otherHubs())
-                    : ServiceCall.explained(e, "workflows");
+                    : ServiceCall.explained(e, subject());
         }
+    }
+
+    /** What a node of an earlier version may not know. */
+    String subject() {
+        return "workflows";
     }
 
     final AdminClient cloud() {

@@ -10,14 +10,12 @@ import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Patience;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
-import io.lazuli.cli.terminal.Keyboard;
 import java.net.HttpURLConnection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Counts a selection, asks, and then acts on exactly those workflows. */
 abstract class BulkCall extends HubCall {
@@ -25,8 +23,8 @@ abstract class BulkCall extends HubCall {
     @Mixin
     private FilterOptions options;
 
-    @Option(names = {"-y", "--yes"}, description = "Do not ask. It is needed where there is no terminal.")
-    private boolean yes;
+    @Mixin
+    private Confirmation confirmation;
 
     /** @param withParent the failed children that were left to the rewind of their parents */
     private record Count(List<Stamped> workflows, int withParent) {}
@@ -45,7 +43,8 @@ abstract class BulkCall extends HubCall {
         Count count = count(action, filter);
         List<Stamped> all = count.workflows();
         if (!all.isEmpty()) {
-            confirm(action + " " + all.size() + (all.size() == 1 ? " workflow" : " workflows") + " of the hub " + hub() + rest
+            confirmation.require(() -> action + " " + all.size() + (all.size() == 1 ? " workflow" : " workflows")
+                    + " of the hub " + hub() + rest
                     + (count.withParent() == 0 ? "" : ", with " + count.withParent() + " of their failed children"));
         }
         Report report = Report.NOTHING;
@@ -89,16 +88,6 @@ abstract class BulkCall extends HubCall {
             }
         } while (marker != null);
         return new Count(List.copyOf(found.values()), withParent);
-    }
-
-    private void confirm(String effect) {
-        if (!yes) {
-            Keyboard keyboard = Keyboard.find().orElseThrow(
-                    () -> new CliException("nothing was done: there is no terminal to ask; --yes would " + effect));
-            if (!keyboard.confirms(Character.toUpperCase(effect.charAt(0)) + effect.substring(1) + "?")) {
-                throw new CliException("nothing was done");
-            }
-        }
     }
 
     private void print(Report report, Count count) {

@@ -3,16 +3,20 @@ package io.lazuli.cli.workflow;
 import io.lazuli.api.workflow.HubApi;
 import io.lazuli.api.workflow.OfHub;
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.DurationText;
+import io.lazuli.cli.terminal.Keyboard;
 import io.lazuli.cli.terminal.Table;
+import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -114,10 +118,17 @@ final class HubCommand implements Runnable {
                     Reply.values(hubs).stream().anyMatch(hub -> hub.stepTimeoutSeconds() != null || hub.maxItemMib() != null);
             Table table = new Table("HUB", "STATE", "WORKERS", "RETENTION", "WORKFLOWS", configured ? "FOR SDKS" : "");
             Reply.values(hubs).forEach(hub -> table.row(hub.name(), hub.paused() ? "paused" : "active",
-                    Objects.toString(hub.workers(), "?"), DurationText.format(hub.retentionSeconds()), counts(hub),
-                    settings(hub)));
+                    Objects.toString(hub.workers(), "?"), DurationText.format(hub.retentionSeconds()),
+                    counts(hub) + (hub.entities() == null ? "" : "; " + entities(hub.entities())), settings(hub)));
             console().print(table.toString());
-            Reply.values(hubs).forEach(hub -> hub.unserved().forEach(name -> console().print(Console.plain(warning(hub, name)))));
+            Reply.values(hubs).forEach(
+                    hub -> hub.unserved().forEach(name -> console().print(Console.plain(warning(hub.name(), name)))));
+        }
+
+        private static String entities(HubApi.EntityCounts counts) {
+            return counts.count() + (counts.count() == 1 ? " durable entity" : " durable entities")
+                    + (counts.locked() == 0 ? "" : ", " + counts.locked() + " locked")
+                    + (counts.waitingOperations() == 0 ? "" : ", " + DurableEntityText.operations(counts.waitingOperations()));
         }
 
         private static String settings(HubApi.Hub hub) {
@@ -133,13 +144,13 @@ final class HubCommand implements Runnable {
                     .collect(Collectors.joining(", "));
         }
 
-        private static String warning(HubApi.Hub hub, HubApi.Unserved name) {
+        private static String warning(String hub, HubApi.Unserved name) {
             String cause = switch (name.cause()) {
                 case "held" -> "no worker has code that can go on with";
                 case "large" -> "no worker can take the large histories of";
                 default -> "no worker serves";
             };
-            return "Warning: in " + hub.name() + ", " + cause + " the " + name.kind() + " "
+            return "Warning: in " + hub + ", " + cause + " the " + name.kind() + " "
                     + WorkflowText.named("'" + name.name() + "'", name.version()) + "; waiting: " + name.waiting()
                     + (name.sinceMillis() == 0 ? "" : ", since " + WorkflowText.time(name.sinceMillis()))
                     + (name.cause().equals("large") ? "; 'lazuli workflow hub create --max-item-mib' allows more" : "");
@@ -156,7 +167,8 @@ final class HubCommand implements Runnable {
                 listed.workers().forEach(worker -> table.row(WorkflowText.named(worker.label(), worker.code()), worker.state(),
                         WorkflowText.time(worker.sinceMillis()), Integer.toString(worker.episodes()),
                         Integer.toString(worker.steps()), serves(worker)));
-                return table.toString();
+                return table + Stream.ofNullable(listed.unservedEntities()).flatMap(List::stream)
+                        .map(name -> "\n" + Console.plain(ListHubs.warning(hub().hub(), name))).collect(Collectors.joining());
             });
         }
 
@@ -179,13 +191,36 @@ final class HubCommand implements Runnable {
     }
 
     @Destroys
-    @Command(name = "delete", description = "Deletes a hub and every workflow in it, also those that run.")
+    @Command(name = "delete", description = "Deletes a hub with its durable entities and its workflows, also those that run.")
     static final class Delete extends Named {
+
+        @Option(names = {"-y", "--yes"}, description = "Do not ask before durable entities are deleted. Only a terminal asks.")
+        private boolean yes;
 
         @Override
         void run() {
             OfHub hub = hub();
+            if (!yes) {
+                Keyboard.find().ifPresent(keyboard -> losses(hub).ifPresent(losses -> {
+                    if (!keyboard.confirms("Delete the hub " + hub.hub() + " with " + losses + "?")) {
+                        throw new CliException("nothing was done");
+                    }
+                }));
+            }
             tell(cloud().ask(HubApi.DELETE, hub), done -> "Deleted the hub " + hub.hub() + ".");
+        }
+
+        /** Empty for a hub that has never had durable entities. A damaged one can still be deleted. */
+        private Optional<String> losses(OfHub hub) {
+            try {
+                return Optional.ofNullable(cloud().call(HubApi.SHOW, hub).entities())
+                        .map(counts -> ListHubs.entities(counts) + ", and all its workflows and scheduled signals");
+            } catch (AdminException e) {
+                if (e.status() < HttpURLConnection.HTTP_INTERNAL_ERROR) {
+                    throw e;
+                }
+                return Optional.of("all that it has, which cannot be counted now (" + Console.plain(e.getMessage()) + ")");
+            }
         }
     }
 }

@@ -28,6 +28,7 @@ final class ListChildren extends HubCall {
 
     @Override
     void run() {
+        refuseEntityId(id, "show");
         if (count < 0) {
             throw new CliException("--count must not be negative");
         }

@@ -49,6 +49,7 @@ final class ListWorkflows extends HubCall {
 
     private Listed read() {
         WorkflowApi.Filter filter = options.filter();
+        refuseEntityId(filter.prefix(), "list");
         int wanted = count == 0 ? Integer.MAX_VALUE : count;
         List<Reply<WorkflowApi.Summary>> found = new ArrayList<>();
         String marker = null;

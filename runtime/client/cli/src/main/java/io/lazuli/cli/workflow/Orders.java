@@ -25,6 +25,7 @@ final class Orders {
         String reason = "";
 
         final Reply<Changed> send(Endpoint<WorkflowApi.WithReason, Changed> endpoint) {
+            refuseEntityId(id, "--help");
             return cloud().ask(endpoint, new WorkflowApi.WithReason(account(), hub(), id, new WorkflowApi.Remark(reason)));
         }
 
@@ -51,6 +52,7 @@ final class Orders {
 
         @Override
         void run() {
+            refuseEntityId(id, "signal");
             byte[] bytes = payload.bytes(input);
             tell(cloud().ask(WorkflowApi.SIGNAL, new WorkflowApi.SendSignal(account(), hub(), id, name, bytes)),
                     sent -> "Sent " + name + " to " + id + ".");
@@ -76,6 +78,7 @@ final class Orders {
 
         @Override
         void run() {
+            refuseEntityId(id, "delete");
             tell(cloud().ask(WorkflowApi.TERMINATE,
                     new WorkflowApi.Terminate(account(), hub(), id, !keepsChildren, new WorkflowApi.Remark(reason))),
                     "Terminated", "has finished");
@@ -125,6 +128,7 @@ final class Orders {
 
         @Override
         void run() {
+            refuseEntityId(id, "--help");
             tell(cloud().ask(WorkflowApi.RESTART, new WorkflowApi.Restart(account(), hub(), id, newId)),
                     WorkflowApi.WorkflowId::id);
         }

@@ -30,6 +30,7 @@ final class PurgeWorkflows extends HubCall {
 
     @Override
     void run() {
+        refuseEntityId(id, "delete");
         if ((id == null) == (statuses.isEmpty() && olderThan == null)) {
             throw new CliException("name one workflow by its id, or many with --status and --older-than");
         }

@@ -29,6 +29,7 @@ final class ShowWorkflow extends HubCall {
 
     @Override
     void run() {
+        refuseEntityId(id, "show");
         if (count < 0 || count > WorkflowApi.MAX_PAGE) {
             throw new CliException("--count is 0 to " + WorkflowApi.MAX_PAGE + ", not " + count);
         }

@@ -6,11 +6,7 @@ import io.lazuli.cli.admin.Patience;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
-import io.lazuli.cli.terminal.DurationText;
 import io.lazuli.cli.terminal.NumberOptions;
-import io.lazuli.cli.terminal.TimeText;
-import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -56,14 +52,14 @@ final class StartWorkflow extends HubCall {
 
     @Override
     void run() {
+        refuseEntityId(id, "signal");
         if (timeoutSeconds != null && (!waits || timeoutSeconds < 1)) {
             throw new CliException("--timeout needs --wait, and is at least 1");
         }
         if (id != null && id.isEmpty()) {
             throw new CliException("--id must not be empty");
         }
-        Long atMillis = at == null ? null : DurationText.parse(at).map(Instant.now()::plus)
-                .orElseGet(() -> TimeText.earliestOf("--at", at, ZoneId.systemDefault())).toEpochMilli();
+        Long atMillis = dueMillis(at);
         byte[] bytes = payload.bytes(input);
         Reply<WorkflowApi.WorkflowId> started = cloud().ask(WorkflowApi.START,
                 new WorkflowApi.StartWorkflow(account(), hub(), name, id, version, atMillis, tags, replace ? true : null, bytes));

@@ -6,14 +6,18 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 @Command(
-        name = "workflow", synopsisSubcommandLabel = "COMMAND", mixinStandardHelpOptions = true,
+        name = WorkflowCommand.NAME, synopsisSubcommandLabel = "COMMAND", mixinStandardHelpOptions = true,
         description = "Manages workflows and their hubs.",
         subcommands = {
             StartWorkflow.class, ListWorkflows.class, ShowWorkflow.class, ListChildren.class, Orders.Signal.class,
             Orders.Cancel.class, Orders.Terminate.class, Orders.Suspend.class, Orders.Resume.class, Orders.Rewind.class,
-            Orders.Restart.class, BulkCommand.class, PurgeWorkflows.class, MakeToken.class, HubCommand.class
+            Orders.Restart.class, BulkCommand.class, PurgeWorkflows.class, DurableEntityCommand.class, MakeToken.class,
+            HubCommand.class
         })
 public final class WorkflowCommand implements Runnable {
+
+    public static final String NAME = "workflow";
+    public static final String ENTITY = "entity";
 
     @Spec
     private CommandSpec spec;

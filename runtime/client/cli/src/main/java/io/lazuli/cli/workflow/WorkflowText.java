@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +27,7 @@ final class WorkflowText {
 
     private static final int MAX_TRACE_LINES = 12;
     private static final int EXACT_MILLIS = 10_000;
+    private static final Set<String> LASTING_KINDS = Set.of("timer", "call", "lock");
     private static final String LABEL = "%-15s";
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
 
@@ -101,11 +103,15 @@ final class WorkflowText {
     /** Nothing for null. */
     private void add(String label, String value) {
         if (value != null) {
-            lines.add(LABEL.formatted(label.isEmpty() ? "" : label + ":") + Console.plain(value).replace('\n', ' '));
+            lines.add(fact(label, value));
         }
     }
 
-    private static String wait(Wait wait) {
+    static String fact(String label, String value) {
+        return LABEL.formatted(label.isEmpty() ? "" : label + ":") + Console.plain(value).replace('\n', ' ');
+    }
+
+    static String wait(Wait wait) {
         String out = wait.outSinceMillis() == null ? ""
                 : "; out for " + Age.of(System.currentTimeMillis() - wait.outSinceMillis());
         String again = wait.deliveries() == null || wait.deliveries() < 2 ? "" : "; handed out " + wait.deliveries() + " times";
@@ -129,7 +135,7 @@ final class WorkflowText {
     private static String timeline(List<Entry> entries) {
         Table table = new Table("TIME", "WHAT", "NAME", "STATE", "TOOK", "");
         for (Entry entry : entries) {
-            boolean lasts = entry.attemptCount() > 0 || entry.fireAtMillis() != null;
+            boolean lasts = entry.attemptCount() > 0 || LASTING_KINDS.contains(entry.kind());
             table.row(time(entry.startMillis()), entry.kind(), entry.name(),
                     lasts || entry.endMillis() == null ? entry.state() : "",
                     lasts ? took(entry.startMillis(), entry.endMillis()) : "", details(entry));
@@ -148,7 +154,9 @@ final class WorkflowText {
             return "was passed, so it compensates: " + shortened(entry.input(), LINE_CHARS);
         }
         String outcome = entry.failure() == null ? entry.result() : error(entry.failure());
-        return Stream.of(entry.workflowId(), entry.fireAtMillis() == null ? null : "for " + time(entry.fireAtMillis()),
+        String target =
+                entry.entityIds() == null ? entry.workflowId() : shortened(String.join(", ", entry.entityIds()), LINE_CHARS);
+        return Stream.of(target, entry.fireAtMillis() == null ? null : "for " + time(entry.fireAtMillis()),
                         shortened(entry.input(), CELL_CHARS), outcome == null ? null : "-> " + shortened(outcome, CELL_CHARS))
                 .filter(Objects::nonNull).collect(Collectors.joining(" "));
     }

@@ -12,6 +12,7 @@ import io.lazuli.api.database.ReportApi;
 import io.lazuli.api.database.SessionApi;
 import io.lazuli.api.entity.EntityApi;
 import io.lazuli.api.storage.QueueApi;
+import io.lazuli.api.workflow.DurableEntityApi;
 import io.lazuli.api.workflow.WorkflowApi;
 import io.lazuli.service.audit.AuditEntry;
 import io.vertx.core.Future;
@@ -27,7 +28,8 @@ public final class Recorder {
 
     /** The requests that use data at a high rate. The log folds equal ones, and their answers do not wait for it. */
     private static final Set<Class<?>> OF_DATA = Set.of(QueueApi.PUT.request(), QueueApi.RECEIVE.request(),
-            EntityApi.ASK.request(), WorkflowApi.START.request(), WorkflowApi.SIGNAL.request(), TransferApi.CALL.request());
+            EntityApi.ASK.request(), WorkflowApi.START.request(), WorkflowApi.SIGNAL.request(), DurableEntityApi.SIGNAL.request(),
+            TransferApi.CALL.request());
     /** These reads of data are recorded in the same way. */
     private static final Set<Endpoint<?, ?>> READS_OF_DATA = Set.of(
             QueryApi.TABLES, QueryApi.COLUMNS, QueryApi.ROWS, QueryApi.STATEMENTS, QueryApi.RUN, QueryApi.DOWNLOAD,

@@ -8,6 +8,7 @@ import io.lazuli.storage.workflow.AccessToken;
 import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.Right;
 import io.lazuli.storage.workflow.WorkflowException;
+import io.lazuli.storage.workflow.client.HubClient;
 import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.hub.HubReply;
 import io.lazuli.storage.workflow.proto.EntityCounts;
@@ -57,8 +58,12 @@ public record HubAdmin(Backing backing, long retentionMillis) implements HubOper
 
     @Override
     public CompletionStage<HubApi.Workers> workers(OfHub request) {
-        return backing.client(request.account(), request.hub()).workers()
-                .thenApply(workers -> new HubApi.Workers(workers.stream().map(HubAdmin::worker).toList()));
+        HubClient hub = backing.client(request.account(), request.hub());
+        return hub.workers().thenCombine(Backing.overview(hub), (workers, overview) -> {
+            List<HubApi.Unserved> entities = overview.stream().flatMap(known -> known.lanes().stream())
+                    .filter(lane -> lane.entities() && !lane.served()).map(HubAdmin::unserved).toList();
+            return new HubApi.Workers(workers.stream().map(HubAdmin::worker).toList(), entities.isEmpty() ? null : entities);
+        });
     }
 
     /** Only a deployment makes the hub that has its name. */
