@@ -46,7 +46,8 @@ public final class Completions {
 
     /** The token alone says which entity it is. */
     public CompletionStage<Void> complete(BatchAnswer answer, BooleanSupplier wanted) {
-        return send(answer.getToken(), true, wanted, token -> Command.newBuilder().setEntity(EntityAnswers.fitted(answer)));
+        return HubEntities.levelReached(hub).thenCompose(reached ->
+                send(answer.getToken(), true, wanted, token -> Command.newBuilder().setEntity(EntityAnswers.fitted(answer))));
     }
 
     /** The token alone says which activity it is. */

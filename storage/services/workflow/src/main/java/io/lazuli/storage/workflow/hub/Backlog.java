@@ -48,6 +48,9 @@ final class Backlog {
     private static final long ADOPTION_TICKS = SessionNews.MAX_DELIVERY_AGE.toMillis() / TICK_MILLIS + 5;
     /** An episode only computes. One that takes two minutes is offered again. */
     private static final int EPISODE_TICKS = 1_200;
+    /** Operations may take long. A batch has ten minutes, and ten seconds more for each of them. */
+    private static final int BATCH_TICKS = 6_000;
+    private static final int OPERATION_TICKS = 100;
     private static final Backoff REDELIVERY = Backoff.linear(1_000, 60_000);
     /** Of the items of activities that wait in memory. Each counts with its objects. */
     private static final long MAX_CACHED_TASK_BYTES = 16L << 20;
@@ -346,11 +349,18 @@ final class Backlog {
         long age = tick - lease.sentTick;
         // The Java SDK runs one item after the other, so its episodes wait behind its activities.
         boolean queued = lease.worker.profile.loneSignals() && lease.worker.leases.size() > lease.worker.episodes;
-        // An operation may take long. But an old SDK drops a batch without a word.
-        boolean overdue = lease.work.isBatch()
-                ? !lease.worker.knowsBatches() && age / lease.work.deliveries > EPISODE_TICKS
-                : lease.work.isEpisode() && age > EPISODE_TICKS;
+        boolean overdue = lease.work.isEpisode() && age > (lease.batch == null ? EPISODE_TICKS : batchTicks(lease));
         return (age > ARRIVAL_TICKS && !held.contains(lease.token)) || (overdue && !queued);
+    }
+
+    /**
+     * No SDK repeats an answer that a proxy has lost, and an old one drops a batch without a word. Each delivery has more time,
+     * so that a slow operation ends at last.
+     */
+    private static long batchTicks(Lease lease) {
+        long ticks = lease.worker.knowsBatches()
+                ? BATCH_TICKS + OPERATION_TICKS * lease.batch.operations().size() : EPISODE_TICKS;
+        return ticks * lease.work.deliveries;
     }
 
     /** An activity that a former writer has handed out, or that was taken from a silent worker, goes on where it runs. */

@@ -59,7 +59,9 @@ final class BatchRecording {
         // What an operation has sent is on its way before its caller hears the result.
         answer.getActionsList().forEach(action -> send(change, action));
         change.hub.meterActions(answer.getActionsCount());
-        change.entity.maxBatchOperations = Math.min(OperationBatch.MAX_OPERATIONS, 2 * change.entity.maxBatchOperations);
+        // An answer that is too large to arrive ends its worker's stream, and the next full batch would do so again.
+        change.entity.maxBatchOperations = lease.work.deliveries > 1 ? results
+                : Math.min(OperationBatch.MAX_OPERATIONS, 2 * change.entity.maxBatchOperations);
         return finish(change, lease, answer.getResultsList());
     }
 

@@ -23,7 +23,7 @@ final class HubEntity {
     final SequencedMap<Parent, QueuedLock> lockRequests = new LinkedHashMap<>();
     /** Null if the entity has no rows. */
     EntityHead head;
-    /** It is 1 after an answer that was refused, and doubles with each that is taken. */
+    /** It shrinks after an answer that was refused or lost, and doubles with each that is taken. */
     int maxBatchOperations = OperationBatch.MAX_OPERATIONS;
 
     private HubEntity(String id) {

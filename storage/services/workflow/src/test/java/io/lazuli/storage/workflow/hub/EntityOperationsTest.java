@@ -13,12 +13,14 @@ import io.lazuli.storage.workflow.Seeds;
 import io.lazuli.storage.workflow.WorkToken;
 import io.lazuli.storage.workflow.WorkflowException.Reason;
 import io.lazuli.storage.workflow.WorkflowLimits;
+import io.lazuli.storage.workflow.proto.BatchAnswer;
 import io.lazuli.storage.workflow.proto.Command;
 import io.lazuli.storage.workflow.proto.EpisodeAnswer;
 import io.lazuli.storage.workflow.proto.OperationAction;
 import io.lazuli.storage.workflow.proto.OperationResult;
 import io.lazuli.storage.workflow.proto.SignalAction;
 import io.lazuli.storage.workflow.proto.Status;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -46,6 +48,32 @@ class EntityOperationsTest {
         entities.complete(A, entities.run(A).clearState());
         assertEquals("H", hub.tags());
         assertEquals(0, hub.state.header.getBytes());
+    }
+
+    @Test
+    void aBatchWhoseAnswerIsLostIsOfferedAgainWithMoreTime() {
+        entities.send(A, "once", 0);
+        BatchAnswer.Builder lost = entities.run(A);
+
+        assertEquals(10, minutesUntilGivenUp(lost.getToken()));
+        assertEquals(20, minutesUntilGivenUp(entities.run(A).getToken()));
+
+        assertEquals(HubReply.UNCHANGED, entities.complete(A, lost));
+        assertEquals("once", entities.drain(A));
+    }
+
+    @Test
+    void batchesGrowSlowlyAfterAnAnswerThatHasNotArrived() {
+        for (int i = 0; i < OperationBatch.MAX_OPERATIONS; i++) {
+            entities.send(A, "large", 0);
+        }
+        hub.state.backlog.release(flows.lease(A, WorkToken.EPISODE), false);
+
+        for (int size : List.of(64, 64, 128)) {
+            BatchAnswer.Builder answer = entities.run(A);
+            assertEquals(size, answer.getResultsCount());
+            entities.complete(A, answer);
+        }
     }
 
     @Test
@@ -135,5 +163,16 @@ class EntityOperationsTest {
 
         assertEquals(10, throttled);
         assertEquals("x x", entities.drain(B));
+    }
+
+    /** The worker stays connected, and its session lists the token. */
+    private long minutesUntilGivenUp(String token) {
+        HubRequest.Sync sync = new HubRequest.Sync("", null, ScriptedEntities.WORKER, List.of(token), 0);
+        Duration passed = Duration.ZERO;
+        while (passed.toHours() == 0 && hub.state.backlog.sync(sync, 0).isEmpty()) {
+            hub.state.backlog.tick();
+            passed = passed.plusMillis(Backlog.TICK_MILLIS);
+        }
+        return passed.toMinutes();
     }
 }
