@@ -1,49 +1,11 @@
 // Microsoft's Durable Task SDK for JavaScript, unchanged, against the cloud at $WORKFLOW_ENDPOINT, which is in development mode.
 // Each test has a hub of its own. With an https:// endpoint, $WORKFLOW_CA names the file of the cloud's CA.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import grpc from '@grpc/grpc-js';
 import sdk from '@microsoft/durabletask-js';
+import { hub } from './hub.mjs';
 
 const { OrchestrationStatus: Status } = sdk;
-const PATIENCE_SECONDS = 120;
-const endpoint = new URL(process.env.WORKFLOW_ENDPOINT ?? 'http://127.0.0.1:10003');
-const quiet = { error() {}, warn() {}, info() {}, debug() {} };
-let hubs = 0;
-
-function hub(t) {
-  const name = `js${process.pid}n${++hubs}`;
-  const options = {
-    hostAddress: endpoint.host,
-    logger: quiet,
-    credentials: endpoint.protocol === 'https:' ? grpc.credentials.createSsl(readFileSync(process.env.WORKFLOW_CA)) : undefined,
-    metadataGenerator: async () => {
-      const metadata = new grpc.Metadata();
-      metadata.set('taskhub', name);
-      return metadata;
-    },
-  };
-  const client = new sdk.TaskHubGrpcClient(options);
-  const parts = [client];
-  t.after(() => Promise.all(parts.map(part => part.stop())));
-  return {
-    client,
-    async serve(workflows, activities = {}, more = {}) {
-      const worker = new sdk.TaskHubGrpcWorker({ ...options, shutdownTimeoutMs: 100, ...more });
-      Object.entries(workflows).forEach(([key, code]) => worker.addNamedOrchestrator(key, code));
-      Object.entries(activities).forEach(([key, code]) => worker.addNamedActivity(key, code));
-      parts.push(worker);
-      await worker.start();
-    },
-    finished: id => client.waitForOrchestrationCompletion(id, true, PATIENCE_SECONDS),
-    async result(id) {
-      const state = await this.finished(await id);
-      assert.equal(state.runtimeStatus, Status.COMPLETED, state.failureDetails?.message);
-      return JSON.parse(state.serializedOutput ?? 'null');
-    },
-  };
-}
 
 test('eight activities run at the same time', async t => {
   const own = hub(t);
@@ -198,10 +160,6 @@ test('a scheduled start is not early', async t => {
   await own.serve({ async *now(flow) { return flow.currentUtcDateTime.getTime(); } });
   const startAt = new Date(Date.now() + 500);
   assert.ok(await own.result(own.client.scheduleNewOrchestration('now', null, { startAt })) >= startAt.getTime());
-});
-
-test('durable entities are refused with a sentence', async t => {
-  await assert.rejects(hub(t).client.getEntity(new sdk.EntityInstanceId('counter', 'one')), /no durable entities/);
 });
 
 test('a rewind runs only the failed steps again, also those of children and after retries', async t => {

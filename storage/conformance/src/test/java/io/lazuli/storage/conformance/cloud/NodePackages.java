@@ -14,8 +14,8 @@ public final class NodePackages {
 
     private NodePackages() {}
 
-    /** Returns the folder as an absolute path. */
-    public static Path installed(Path folder, String onePackage) throws IOException, InterruptedException {
+    /** Returns the folder as an absolute path. Two classes may ask for one folder at the same time. */
+    public static synchronized Path installed(Path folder, String onePackage) throws IOException, InterruptedException {
         if (!Files.isDirectory(folder.resolve("node_modules").resolve(onePackage))) {
             assertEquals(0, run(folder, "npm", "install", "--no-audit", "--no-fund", "--no-package-lock"), "npm has failed");
         }

@@ -101,10 +101,18 @@ sealed interface TrialSite extends AutoCloseable {
 
         @Override
         public RawHub hub(String node, String name) {
+            return new RawHub(Channels.plain(workflowEndpoint(node)), name, workflowToken());
+        }
+
+        String workflowEndpoint(String node) {
             URI queue = URI.create(cloud.url(node, "queue"));
-            return new RawHub(Channels.plain("http://" + queue.getHost() + ":" + (queue.getPort() + 2)), name,
-                    new AccessToken(MachineCloud.ACCOUNT, "", EnumSet.allOf(Right.class), 0)
-                            .signedWith(SigningKey.ofBase64(cloud.key())));
+            return "http://" + queue.getHost() + ":" + (queue.getPort() + 2);
+        }
+
+        /** Has all rights on all hubs of the cloud's own account. */
+        String workflowToken() {
+            return new AccessToken(MachineCloud.ACCOUNT, "", EnumSet.allOf(Right.class), 0)
+                    .signedWith(SigningKey.ofBase64(cloud.key()));
         }
 
         @Override
@@ -142,14 +150,17 @@ sealed interface TrialSite extends AutoCloseable {
 
         @Override
         public void awaitWhole() {
-            Await.until("the cloud is whole", () -> {
-                try {
-                    cloud.startEnded();
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-                return cloud.isWhole();
-            });
+            Await.until("the cloud is whole", this::heal);
+        }
+
+        /** Starts the nodes that have ended by themselves, and returns whether the cloud is whole. */
+        boolean heal() {
+            try {
+                cloud.startEnded();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return cloud.isWhole();
         }
 
         @Override

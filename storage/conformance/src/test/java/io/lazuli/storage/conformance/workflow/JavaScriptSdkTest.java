@@ -33,8 +33,9 @@ class JavaScriptSdkTest {
     void theSdkWorksUnchanged() throws Exception {
         NodePackages.installed(DIRECTORY, "@microsoft/durabletask-js");
         try (TestCloud cloud = TestCloud.start(1)) {
-            assertEquals(0, run(Map.of("WORKFLOW_ENDPOINT", cloud.workflowEndpoint("node-1")), "node", "workflows.test.mjs"),
-                    this::output);
+            Map<String, String> environment = Map.of("WORKFLOW_ENDPOINT", cloud.workflowEndpoint("node-1"));
+            assertEquals(0, run(environment, "node", "workflows.test.mjs"), this::output);
+            assertEquals(0, run(environment, "node", "entities.test.mjs"), this::output);
         }
     }
 
