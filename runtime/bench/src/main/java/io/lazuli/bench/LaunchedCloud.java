@@ -24,6 +24,7 @@ import javax.net.ssl.SSLContext;
 final class LaunchedCloud {
 
     private static final int FIRST_PORT = 10_000;
+    private static final int FIRST_WORKFLOW_PORT = 10_003;
     private static final int FIRST_GATEWAY_PORT = 10_088;
     private static final int FIRST_ADMIN_PORT = 10_080;
     private static final int PORTS_PER_NODE = 100;
@@ -147,6 +148,11 @@ final class LaunchedCloud {
     List<URI> gateways(String site, String path) {
         return IntStream.range(0, nodes).map(node -> FIRST_GATEWAY_PORT + portOffset + node * PORTS_PER_NODE)
                 .mapToObj(port -> URI.create(scheme() + "://" + site + ".localhost:" + port + path)).toList();
+    }
+
+    /** The host and port that the nodes share. */
+    String workflowAddress() {
+        return "127.0.0.1:" + (FIRST_WORKFLOW_PORT + portOffset);
     }
 
     URI admin() {

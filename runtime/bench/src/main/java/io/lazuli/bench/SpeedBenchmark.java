@@ -39,7 +39,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
 
     enum Part {
         START, PEER, ENTITIES, QUEUE_ROLE, BLOBS, SWAP, GATEWAY, TLS, WORKFLOWS, SLEEPERS, SANDBOX, DECISION, DATABASE, TOKEN,
-        SIGN_IN, RESTORE, ARCHIVE, CHANGES, STEP_COST, NETWORK, VOLUME, IMAGE
+        SIGN_IN, RESTORE, ARCHIVE, CHANGES, STEP_COST, NETWORK, VOLUME, IMAGE, DURABLE_ENTITIES
     }
 
     @Option(names = "--distribution", required = true, description = "The distribution to measure.")
@@ -59,7 +59,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
 
     @Option(names = "--parts", split = ",",
             description = "What to measure. GATEWAY needs nginx and wrk, SANDBOX bubblewrap, DATABASE pgbench and haproxy."
-                    + " ARCHIVE needs pgbench, NETWORK wrk, VOLUME python3, IMAGE buildah."
+                    + " ARCHIVE needs pgbench, NETWORK wrk, VOLUME python3, IMAGE buildah, DURABLE_ENTITIES node and npm."
                     + " TLS and the parts after it run only if named.")
     private Set<Part> parts = EnumSet.range(Part.START, Part.GATEWAY);
 
@@ -127,6 +127,9 @@ public final class SpeedBenchmark implements Callable<Integer> {
             }
             if (parts.contains(Part.WORKFLOWS)) {
                 measureWorkflows(nodes);
+            }
+            if (parts.contains(Part.DURABLE_ENTITIES)) {
+                new DurableEntityLoad(cloud(distribution, nodes), directory, servers).measure(rounds, connections, table);
             }
             if (parts.contains(Part.SIGN_IN)) {
                 new SignInLoad(cloud(distribution, nodes), directory, connections).measure(rounds, table);
