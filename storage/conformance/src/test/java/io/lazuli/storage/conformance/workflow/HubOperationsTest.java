@@ -101,6 +101,7 @@ class HubOperationsTest {
             WorkItem unfinished = nextOf(worker, WorkItem::hasTask);
             worker.close();
             List<Event> history = hub.history("große/Bestellung 1", false);
+            List<Event> stored = Blocking.await(client("saved").history("große/Bestellung 1")).orElseThrow().past();
 
             cloud.command("backup", place);
             assertTrue(cloud.command("backup", place, "--json").json().findPath("reusedBytes").asLong() > 0);
@@ -125,7 +126,7 @@ class HubOperationsTest {
             hub.terminate("große/Bestellung 1");
 
             cloud.command("restore", place, "--account", Cloud.ACCOUNT, "--as", "copy");
-            assertEquals(history, Blocking.await(hubs().client(new HubName("copy", "saved")).history("große/Bestellung 1"))
+            assertEquals(stored, Blocking.await(hubs().client(new HubName("copy", "saved")).history("große/Bestellung 1"))
                     .orElseThrow().past());
         }
     }

@@ -98,6 +98,8 @@ class ProtocolTest {
         assertEquals("result", hub.finished("one").getOutput().getValue());
         assertEquals(List.of("EPISODE_STARTED", "STARTED", "TASK_SCHEDULED", "EPISODE_STARTED", "TASK_COMPLETED", "ENDED"),
                 hub.history("one", false).stream().map(event -> event.getKindCase().name()).toList());
+        assertEquals(List.of(-1, 0, 1, -1, -1), hub.history("one", false).stream().limit(5).map(Event::getId).toList());
+        assertEquals(-1, hub.history("one", true).get(1).getId(), "to a worker, 0 is the id of an action");
     }
 
     @Test

@@ -208,8 +208,8 @@ final class ClientCalls {
                 return;
             }
             read.filter(history -> execution.isEmpty() || execution.equals(history.head().getExecutionId())).ifPresentOrElse(
-                    history -> stream(call, history.past().stream().filter(
-                            request.getForWorker() ? Events::isForSdks : event -> !event.hasLimitExceeded()).iterator()),
+                    history -> stream(call, (request.getForWorker() ? history.past().stream().filter(Events::isForSdks)
+                            : forClients(history.past())).iterator()),
                     () -> call.fail(
                     new CallException(GrpcStatus.NOT_FOUND, "there is no such execution of '" + request.getId() + "'")));
         }));
@@ -239,6 +239,12 @@ final class ClientCalls {
                 + filter.getTimeout().getNanos();
         return call.hub.purge(selection(filter.getStatusesList(), filter.getCreatedFrom(), filter.getCreatedTo(), ""), recursive,
                 () -> call.isOpen() && (timeoutNanos <= 0 || clock.nanos() - startNanos < timeoutNanos));
+    }
+
+    /** The start gets the id 0, as it has in the histories that Azure's scheduler exports. */
+    private static Stream<Event> forClients(List<Event> history) {
+        return history.stream().filter(event -> !event.hasLimitExceeded())
+                .map(event -> event.hasStarted() ? event.toBuilder().setId(0).build() : event);
     }
 
     /** The next chunk is made when the one before has left. */
