@@ -116,18 +116,18 @@ final class HubCommand implements Runnable {
             }
             boolean configured =
                     Reply.values(hubs).stream().anyMatch(hub -> hub.stepTimeoutSeconds() != null || hub.maxItemMib() != null);
-            Table table = new Table("HUB", "STATE", "WORKERS", "RETENTION", "WORKFLOWS", configured ? "FOR SDKS" : "");
+            Table table = new Table("HUB", "STATE", "WORKERS", "RETENTION", "WORKFLOWS", configured ? "FOR SDKS" : "",
+                    Reply.values(hubs).stream().anyMatch(hub -> hub.entities() != null) ? "DURABLE ENTITIES" : "");
             Reply.values(hubs).forEach(hub -> table.row(hub.name(), hub.paused() ? "paused" : "active",
-                    Objects.toString(hub.workers(), "?"), DurationText.format(hub.retentionSeconds()),
-                    counts(hub) + (hub.entities() == null ? "" : "; " + entities(hub.entities())), settings(hub)));
+                    Objects.toString(hub.workers(), "?"), DurationText.format(hub.retentionSeconds()), counts(hub),
+                    settings(hub), hub.entities() == null ? "" : entities(hub.entities())));
             console().print(table.toString());
             Reply.values(hubs).forEach(
                     hub -> hub.unserved().forEach(name -> console().print(Console.plain(warning(hub.name(), name)))));
         }
 
         private static String entities(HubApi.EntityCounts counts) {
-            return counts.count() + (counts.count() == 1 ? " durable entity" : " durable entities")
-                    + (counts.locked() == 0 ? "" : ", " + counts.locked() + " locked")
+            return counts.count() + " with state" + (counts.locked() == 0 ? "" : ", " + counts.locked() + " locked")
                     + (counts.waitingOperations() == 0 ? "" : ", " + DurableEntityText.operations(counts.waitingOperations()));
         }
 
@@ -213,8 +213,8 @@ final class HubCommand implements Runnable {
         /** Empty for a hub that has never had durable entities. A damaged one can still be deleted. */
         private Optional<String> losses(OfHub hub) {
             try {
-                return Optional.ofNullable(cloud().call(HubApi.SHOW, hub).entities())
-                        .map(counts -> ListHubs.entities(counts) + ", and all its workflows and scheduled signals");
+                return Optional.ofNullable(cloud().call(HubApi.SHOW, hub).entities()).map(counts ->
+                        "its workflows, scheduled signals and durable entities (" + ListHubs.entities(counts) + ")");
             } catch (AdminException e) {
                 if (e.status() < HttpURLConnection.HTTP_INTERNAL_ERROR) {
                     throw e;
