@@ -23,8 +23,13 @@ final class CriticalSections {
     private CriticalSections() {}
 
     static void begin(Transition change, int taskId, LockRequested request) {
-        advance(change, taskId, CriticalSection.newBuilder().setId(request.getSectionId())
-                .addAllEntities(request.getEntitiesList().stream().map(EntityIds::normalized).distinct().sorted().toList()));
+        advance(change, taskId, of(request));
+    }
+
+    /** A section that has no lock yet. */
+    static CriticalSection.Builder of(LockRequested request) {
+        return CriticalSection.newBuilder().setId(request.getSectionId())
+                .addAllEntities(request.getEntitiesList().stream().map(EntityIds::normalized).distinct().sorted().toList());
     }
 
     /** A lock that no open section wants is given back. */

@@ -4,7 +4,6 @@ import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.store.Row;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.recovery.RecoveredStore;
-import io.lazuli.storage.store.salvage.KeyRange;
 import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.OpenTask;
@@ -15,11 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Makes the rows of a hub agree again after damage has hit them. The heads that are left say which workflows exist. Indexes and
- * counts are made anew from them, and rows without a head are removed. For one thread; it blocks.
+ * counts are made anew from them, and rows without a head are removed. {@link EntityMending} does the durable entities.
+ * For one thread; it blocks.
  */
 public final class HubMending {
 
@@ -28,41 +27,75 @@ public final class HubMending {
     private static final byte[] OF_WORKFLOWS =
             {HubRows.TASK, HubRows.CUSTOM_STATUS, HubRows.EVENT, HubRows.EPISODE, HubRows.END, HubRows.STEP};
 
-    private final RecoveredStore store;
-    private final PartitionId partition;
+    private final DamagedHub hub;
     private final Header.Builder header;
 
-    private HubMending(RecoveredStore store, PartitionId partition, Header found) {
-        this.store = store;
-        this.partition = partition;
-        // The hub builds the index of terms again.
-        this.header = found.toBuilder().clearCounts().clearBytes().clearIndexed().clearIndexedTo();
+    HubMending(DamagedHub hub) {
+        this.hub = hub;
+        this.header = hub.header();
+    }
+
+    public HubMending(RecoveredStore store, PartitionId partition, Header found) {
+        this(new DamagedHub(store, partition, store.hitIn(partition), found.toBuilder()));
     }
 
     /**
      * Returns the header that the rows now need.
      *
-     * @param hit is told the workflows that may lack rows of their own
+     * @param hitWorkflows is told the workflows that may lack rows of their own, or whose call of an entity is lost
+     * @param lostStates is told the durable entities whose state is gone, each with what it has lost
+     * @param hitEntities is told the others that may have lost something, in the same way
      */
-    public static Header run(RecoveredStore store, PartitionId partition, Header found, Consumer<String> hit) {
-        HubMending mending = new HubMending(store, partition, found);
-        for (byte tag : DERIVED) {
-            store.write(partition, List.of(new RowOp.DeleteRange(HubRows.first(tag), HubRows.end(tag))));
-        }
-        mending.each(HubRows.HEAD, row -> {
+    public Header run(long nowMillis, Consumer<String> hitWorkflows, Consumer<String> lostStates, Consumer<String> hitEntities) {
+        clearDerived();
+        EntityStepMending steps = new EntityStepMending(hub);
+        hub.each(HubRows.HEAD, row -> {
             Head head = HubRows.parse(Head.parser(), row.value());
-            mending.list(head);
-            if (mending.isHit(head)) {
-                hit.accept(head.getId());
+            list(head);
+            if (!Phase.of(head).isFinished()) {
+                steps.collect(head);
             }
+            if (isHit(head.getId())) {
+                hitWorkflows.accept(head.getId());
+            }
+            noteEntityActions(head.getId());
         });
         for (byte tag : OF_WORKFLOWS) {
-            mending.each(tag, mending::removeIfStray);
+            hub.each(tag, this::removeIfStray);
         }
-        for (byte tag : new byte[] {HubRows.LONG_MAIL, HubRows.MAIL}) {
-            mending.each(tag, row -> mending.noteNumber(ByteBuffer.wrap(row.key()).getLong(row.key().length - Long.BYTES)));
+        hub.eachMail(row -> {
+            hub.noteNumber(ByteBuffer.wrap(row.key()).getLong(row.key().length - Long.BYTES));
+            steps.reviewMail(row);
+        });
+        new EntityMending(hub, steps, nowMillis).run(lostStates, hitEntities);
+        steps.finish(id -> {
+            if (!isHit(id)) {
+                hitWorkflows.accept(id);
+            }
+        });
+        return header.build();
+    }
+
+    private void clearDerived() {
+        // The hub builds the index of terms again.
+        header.clearCounts().clearBytes().clearIndexed().clearIndexedTo();
+        if (header.hasEntities()) {
+            header.getEntitiesBuilder().clearEntities().clearWaitingOperations().clearLocked();
         }
-        return mending.header.build();
+        for (byte tag : DERIVED) {
+            hub.write(List.of(new RowOp.DeleteRange(HubRows.first(tag), HubRows.end(tag))));
+        }
+    }
+
+    /** After the loss of the header, a history may be all that tells of entities. The row format of backups depends on it. */
+    private void noteEntityActions(String id) {
+        if (!header.hasEntities() && hub.isHit(HubRows.header())) {
+            hub.eachAction(id, event -> {
+                if (event.hasEntitySignaled() || event.hasEntityCalled() || event.hasLockRequested()) {
+                    hub.noteEntities();
+                }
+            });
+        }
     }
 
     private void list(Head head) {
@@ -79,40 +112,27 @@ public final class HubMending {
         Optional.ofNullable(Inbox.openEpisode(head)).ifPresent(open -> rows.add(new RowOp.Put(
                 HubRows.openEpisode(head.getId()),
                 open.toBuilder().clearLargeMib().setSinceMillis(head.getUpdatedMillis()).build().toByteArray())));
-        store.write(partition, rows);
+        hub.write(rows);
         header.putCounts(phase.code(), header.getCountsOrDefault(phase.code(), 0) + 1)
                 .setBytes(header.getBytes() + Transition.bytesOf(head));
-        noteNumber(head.getExecution());
+        hub.noteNumber(head.getExecution());
     }
 
-    private boolean isHit(Head head) {
-        String id = head.getId();
-        return Stream.of(new KeyRange(HubRows.head(id), HubRows.after(HubRows.head(id))),
-                new KeyRange(HubRows.ending(id), HubRows.after(HubRows.ending(id))),
-                new KeyRange(HubRows.event(id, Long.MIN_VALUE), HubRows.event(id, Long.MAX_VALUE)),
-                new KeyRange(HubRows.episode(id, 0), HubRows.episode(id, -1)),
-                new KeyRange(HubRows.task(id, 0), HubRows.task(id, -1)),
-                new KeyRange(HubRows.step(id, 0), HubRows.stepsEnd(id))).anyMatch(keys -> store.isHit(partition, keys));
+    private boolean isHit(String id) {
+        return hub.isHistoryHit(id) || hub.isHit(HubRows.ending(id)) || hub.isHit(HubRows.task(id, 0), HubRows.task(id, -1))
+                || hub.isHit(HubRows.step(id, 0), HubRows.stepsEnd(id));
     }
 
     /** A finished workflow has no open work, and an activity belongs to one execution. */
     private void removeIfStray(Row row) {
         byte tag = row.key()[0];
-        boolean belongs = store.get(partition, HubRows.head(HubRows.idOf(row.key())))
+        boolean belongs = hub.get(HubRows.head(HubRows.idOf(row.key())))
                 .map(value -> HubRows.parse(Head.parser(), value))
                 .filter(head -> tag != HubRows.TASK && tag != HubRows.STEP || !Phase.of(head).isFinished())
                 .filter(head -> tag != HubRows.TASK
                         || HubRows.parse(OpenTask.parser(), row.value()).getExecution() == head.getExecution()).isPresent();
         if (!belongs) {
-            store.write(partition, List.of(new RowOp.Delete(row.key())));
+            hub.delete(row.key());
         }
-    }
-
-    private void noteNumber(long number) {
-        header.setLastNumber(Math.max(header.getLastNumber(), number));
-    }
-
-    private void each(byte tag, Consumer<Row> reader) {
-        store.scan(partition, HubRows.first(tag), HubRows.end(tag), reader);
     }
 }

@@ -35,7 +35,8 @@ final class HubRepair {
     /** More than a hub can have given in the writes that are lost. So no execution gets the number of a lost one. */
     static final long SKIPPED_NUMBERS = 1L << 40;
 
-    private static final int MAX_NAMED_WORKFLOWS = 20;
+    /** Of each kind. Lost states are a kind of their own, so that mere doubts do not hide them. */
+    private static final int MAX_NAMED = 20;
     private static final RowOp ALL_ROWS = new RowOp.DeleteRange(new byte[0], null);
 
     private final Salvage salvage;
@@ -95,7 +96,7 @@ final class HubRepair {
                         entry.toBuilder().setNumber(random.nextLong(1, Long.MAX_VALUE)).build())));
                 tell(location, halfRestored.contains(location) ? "only a part of its restore is left; it will be empty"
                         : salvage.lostGroups().contains(location.group()) ? "its content is lost; it will be empty"
-                        : "is empty; if it had workflows, they are lost");
+                        : "is empty; if it had workflows or durable entities, they are lost");
             }
         }
         for (HubLocation found : unnamed) {
@@ -140,15 +141,7 @@ final class HubRepair {
         boolean damaged = store.isHit(partition, KeyRange.ALL);
         if (damaged) {
             tell(location, "damaged; workflows and timers may be missing, be older, or be back; it will be paused");
-            AtomicLong hit = new AtomicLong();
-            header = HubMending.run(store, partition, header, id -> {
-                if (hit.incrementAndGet() <= MAX_NAMED_WORKFLOWS) {
-                    salvage.findings().detail("workflow " + id);
-                }
-            });
-            if (hit.get() > MAX_NAMED_WORKFLOWS) {
-                salvage.findings().detail("and " + (hit.get() - MAX_NAMED_WORKFLOWS) + " more workflows");
-            }
+            header = mend(partition, header);
         }
         Header.Builder next = header.toBuilder().setLastNumber(header.getLastNumber() + SKIPPED_NUMBERS);
         if ((adopted || damaged) && !header.getPaused()) {
@@ -160,6 +153,34 @@ final class HubRepair {
             store.scan(partition, new byte[0], null,
                     row -> store.write(location.partition(), List.of(new RowOp.Put(row.key(), row.value()))));
             store.write(partition, List.of(ALL_ROWS));
+        }
+    }
+
+    private Header mend(PartitionId partition, Header found) {
+        AtomicLong workflows = new AtomicLong();
+        AtomicLong states = new AtomicLong();
+        AtomicLong entities = new AtomicLong();
+        Header header = new HubMending(store, partition, found).run(salvage.nowMillis(),
+                id -> reportFirst(workflows, "workflow " + id), loss -> reportFirst(states, "durable entity " + loss),
+                loss -> reportFirst(entities, "durable entity " + loss));
+        reportRest(workflows, "workflows");
+        reportRest(states, "lost states of durable entities");
+        reportRest(entities, "durable entities");
+        if (header.hasEntities()) {
+            salvage.findings().detail("durable entities of which no row is left cannot be named, nor signals on their way");
+        }
+        return header;
+    }
+
+    private void reportFirst(AtomicLong count, String detail) {
+        if (count.incrementAndGet() <= MAX_NAMED) {
+            salvage.findings().detail(detail);
+        }
+    }
+
+    private void reportRest(AtomicLong count, String things) {
+        if (count.get() > MAX_NAMED) {
+            salvage.findings().detail("and " + (count.get() - MAX_NAMED) + " more " + things);
         }
     }
 

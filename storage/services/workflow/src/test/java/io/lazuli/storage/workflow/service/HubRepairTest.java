@@ -17,10 +17,12 @@ import io.lazuli.storage.workflow.Seeds;
 import io.lazuli.storage.workflow.directory.HubDirectory;
 import io.lazuli.storage.workflow.directory.HubLifecycle;
 import io.lazuli.storage.workflow.directory.HubLocation;
+import io.lazuli.storage.workflow.proto.EntityHead;
 import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
 import io.lazuli.storage.workflow.proto.OpenTask;
+import io.lazuli.storage.workflow.rows.EntityKeys;
 import io.lazuli.storage.workflow.rows.HubRows;
 import io.lazuli.storage.workflow.rows.Phase;
 import java.io.IOException;
@@ -98,11 +100,7 @@ class HubRepairTest implements Salvage.Findings {
             }
             store.finish(FormatLevel.WORKFLOWS);
         }
-        try (Stream<Path> files = Files.list(root.resolve("old/group-1/rows/rows-1"))) {
-            Path table = files.filter(file -> file.toString().endsWith(".sst")).findFirst().orElseThrow();
-            byte[] bytes = Files.readAllBytes(table);
-            Files.write(table, Arrays.copyOf(bytes, bytes.length / 2));
-        }
+        cutTableInHalf();
 
         try (RecoveredStore store =
                 RecoveredStore.open(root.resolve("new"), SETTINGS, SurvivingReplica.in(root.resolve("old")), 1, true)) {
@@ -122,6 +120,38 @@ class HubRepairTest implements Salvage.Findings {
         }
     }
 
+    @Test
+    void aDamagedHubWithOnlyDurableEntitiesKeepsTheStatesThatAreLeftAndNamesTheOthers() throws IOException {
+        HubEntry entry = entry("bank", 1);
+        RandomGenerator random = Seeds.random();
+        try (RecoveredStore store = RecoveredStore.open(root.resolve("old"), SETTINGS, List.of(), 1, false)) {
+            list(store, HubLifecycle.LIVE, entry);
+            for (int number = 100; number < 600; number++) {
+                String id = "@account@" + number;
+                byte[] state = new byte[1_000];
+                random.nextBytes(state);
+                put(store, entry, EntityKeys.state(id), state);
+                put(store, entry, EntityKeys.head(id), EntityHead.newBuilder().setId(id).setStateful(true).build().toByteArray());
+            }
+            store.finish(FormatLevel.DURABLE_ENTITIES);
+        }
+        cutTableInHalf();
+
+        try (RecoveredStore store =
+                RecoveredStore.open(root.resolve("new"), SETTINGS, SurvivingReplica.in(root.resolve("old")), 1, true)) {
+            repair(store);
+
+            List<String> left = ids(store, entry, EntityKeys.STATE);
+            Header header = header(store, entry);
+            assertEquals(left, ids(store, entry, EntityKeys.HEAD));
+            assertEquals(left.size(), header.getEntities().getEntities());
+            assertTrue(header.getPaused() && !left.isEmpty());
+            assertTrue(report.containsAll(List.of("durable entity @account@" + (100 + left.size())
+                            + ": its state is lost; operations may be missing, or run again",
+                    "and " + (500 - left.size() - 20) + " more lost states of durable entities")), "" + report);
+        }
+    }
+
     @Override
     public void item(String text) {
         report.add(text);
@@ -135,6 +165,14 @@ class HubRepairTest implements Salvage.Findings {
     @Override
     public void blob(String name, int missingChunks) {
         throw new AssertionError("hubs have no blobs");
+    }
+
+    private void cutTableInHalf() throws IOException {
+        try (Stream<Path> files = Files.list(root.resolve("old/group-1/rows/rows-1"))) {
+            Path table = files.filter(file -> file.toString().endsWith(".sst")).findFirst().orElseThrow();
+            byte[] bytes = Files.readAllBytes(table);
+            Files.write(table, Arrays.copyOf(bytes, bytes.length / 2));
+        }
     }
 
     private void repair(RecoveredStore store) {
