@@ -489,6 +489,44 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'lazuli_workflow_entity_waiting_operations{job="lazuli", account="shop", hub="orders"}'
+        values: 3+0x70
+      - series: 'lazuli_workflow_entity_operations_total{job="lazuli", account="shop", hub="orders"}'
+        values: 0+1x9 9+0x60
+      - series: 'lazuli_workflow_entity_waiting_operations{job="lazuli", account="shop", hub="busy"}'
+        values: 3+0x70
+      - series: 'lazuli_workflow_entity_operations_total{job="lazuli", account="shop", hub="busy"}'
+        values: 0+1x70
+      - series: 'lazuli_workflow_entity_waiting_operations{job="lazuli", account="shop", hub="restored"}'
+        values: 3+0x70
+      - series: 'lazuli_workflow_entity_operations_total{job="lazuli", account="shop", hub="restored"}'
+        values: 9+0x70
+      - series: 'lazuli_workflow_hub_paused{job="lazuli", account="shop", hub="restored"}'
+        values: 1+0x70
+    alert_rule_test:
+      - {alertname: LazuliDurableEntitiesWait, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliDurableEntitiesWait
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, account: "shop", hub: "orders"}
+            exp_annotations: {summary: "Operations of durable entities wait in the hub shop/orders, and none finishes. See 'lazuli doctor'."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_workflow_entity_failed_signals_total{job="lazuli", account="shop", hub="orders"}'
+        values: 4+0x35 5+0x30
+      - series: 'lazuli_workflow_entity_failed_signals_total{job="lazuli", account="shop", hub="mended"}'
+        values: 0+0x9 7+0x60
+    alert_rule_test:
+      - {alertname: LazuliDurableEntitySignalsFail, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliDurableEntitySignalsFail
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, account: "shop", hub: "orders"}
+            exp_annotations: {summary: "Signals to durable entities in the hub shop/orders fail. See the logs of its workers."}
+
+  - interval: 1m
+    input_series:
       - series: 'lazuli_workflow_hub_paused{job="lazuli", account="shop", hub="orders"}'
         values: 0+0x9 1+0x60
     alert_rule_test:

@@ -300,6 +300,23 @@ groups:
         annotations:
           summary: "The hub {{ $labels.account }}/{{ $labels.hub }} holds workflows. See 'lazuli doctor'."
 
+      - alert: LazuliDurableEntitiesWait
+        expr: >
+          max by (job, account, hub) (lazuli_workflow_entity_waiting_operations) > 0
+          and max by (job, account, hub) (increase(lazuli_workflow_entity_operations_total[5m])) == 0
+          unless max by (job, account, hub) (lazuli_workflow_hub_paused) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Operations of durable entities wait in the hub {{ $labels.account }}/{{ $labels.hub }}, and none finishes. See 'lazuli doctor'."
+
+      - alert: LazuliDurableEntitySignalsFail
+        expr: max by (job, account, hub) (increase(lazuli_workflow_entity_failed_signals_total[15m])) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Signals to durable entities in the hub {{ $labels.account }}/{{ $labels.hub }} fail. See the logs of its workers."
+
       - alert: LazuliHubPaused
         expr: max by (job, account, hub) (lazuli_workflow_hub_paused) == 1
         for: 30m

@@ -13,7 +13,7 @@ import io.lazuli.cli.diagnosis.Words;
 import io.lazuli.kernel.FormatLevel;
 import java.util.stream.Collectors;
 
-/** Workflows that do not go on, or soon will not. A cloud without hubs gets no line. */
+/** Workflows and durable entities that do not go on, or soon will not. A cloud without hubs gets no line. */
 final class HubRules implements ServiceCheck<HubFacts> {
 
     private static final Check CHECK = new Check("workflows");
@@ -71,6 +71,13 @@ final class HubRules implements ServiceCheck<HubFacts> {
                             + "This lists them: lazuli workflow list --status held" + options);
         }
         for (HubFacts.Unserved work : hub.unserved()) {
+            if (work.entity()) {
+                warn(diagnosis, "no worker of " + name + " serves the durable entity " + quoted(work.name())
+                                + "; ids with operations: " + work.open(), "these operations wait until such a worker connects",
+                        "start a worker that has this name, or delete these entities. "
+                                + "This lists them: lazuli workflow entity list --waiting" + options);
+                continue;
+            }
             warn(diagnosis, "no worker of " + name + " serves the " + (work.workflow() ? "workflow " : "activity ")
                             + quoted(work.name()) + (work.version().isEmpty() ? "" : " in version " + quoted(work.version()))
                             + (work.large() ? " with a history of more than 4 MiB" : "") + "; open: " + work.open(),
@@ -86,6 +93,30 @@ final class HubRules implements ServiceCheck<HubFacts> {
                             + (history.maxBytes() >> MIB_SHIFT) + " MiB",
                     "the workflow fails when it reaches either limit",
                     "let its code continue-as-new, which begins an empty history");
+        }
+        hub.stuckEntities().forEach(entity -> judgeEntity(entity, name, options, diagnosis));
+    }
+
+    /** The commands have no id in them, because a shell would interpret it. */
+    private static void judgeEntity(HubFacts.StuckEntity entity, String hub, String options, Diagnosis diagnosis) {
+        String name = "the durable entity " + quoted(entity.id()) + " in " + hub;
+        String waiting = "; waiting: " + Words.count(entity.waitingOperations(), "operation");
+        if (!entity.holder().isEmpty()) {
+            warn(diagnosis, "the workflow " + quoted(entity.holder()) + " has locked " + name + " for "
+                            + Words.count(entity.lockedMinutes(), "minute") + waiting + " and "
+                            + Words.count(entity.lockRequests(), "lock request"), "all others wait until the lock ends",
+                    "see what that workflow waits for, or terminate it. This lists all locks: "
+                            + "lazuli workflow entity list --locked" + options);
+        }
+        if (!entity.failure().isEmpty()) {
+            warn(diagnosis, "workers keep failing to run " + name + ": " + Words.oneLine(entity.failure()) + waiting,
+                    "its operations are offered again and again, and none finishes",
+                    "mend the workers' code. Or give up its state and operations: lazuli workflow entity delete ID" + options);
+        }
+        if (entity.full()) {
+            warn(diagnosis, "the inbox of " + name + " is full" + waiting, "signals of clients to it are refused",
+                    "signal it less often, or spread the load over more keys. This tells what it waits for: "
+                            + "lazuli workflow entity show ID" + options);
         }
     }
 

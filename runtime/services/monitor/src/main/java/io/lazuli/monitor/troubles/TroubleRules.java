@@ -225,13 +225,28 @@ final class TroubleRules {
                     "list them with 'lazuli workflow list --status held --hub " + hub.name() + account
                             + ", then roll back, or deploy code that keeps the old steps"));
         }
-        return waiting == 0 ? Optional.empty() : Optional.of(of(hub, deployed, waiting,
-                name + " has work that no connected worker takes", "start a worker for it, or terminate these workflows"));
+        if (hub.unserved().stream().anyMatch(work -> !work.entity())) {
+            return Optional.of(of(hub, deployed, waiting, name + " has work that no connected worker takes",
+                    "start a worker for it, or terminate these workflows"));
+        }
+        String consequence = "their operations and callers wait";
+        String list = "list them with 'lazuli workflow entity list --waiting --hub " + hub.name() + account;
+        if (waiting > 0) {
+            return Optional.of(of(hub, deployed, waiting, name + " has durable entities that no connected worker serves",
+                    consequence, list + ", then start a worker for them, or delete them"));
+        }
+        return hub.stuckEntities().isEmpty() ? Optional.empty() : Optional.of(of(hub, deployed, hub.stuckEntities().size(),
+                name + " has durable entities with a long lock, a full inbox or failing workers", consequence,
+                list + ", or with --locked"));
     }
 
     private static Trouble of(HubFacts.Hub hub, boolean deployed, long count, String problem, String remedy) {
+        return of(hub, deployed, count, problem, "these workflows do not go on", remedy);
+    }
+
+    private static Trouble of(HubFacts.Hub hub, boolean deployed, long count, String problem, String consequence, String remedy) {
         return new Trouble(ApiJson.word(Kind.WORKFLOWS), deployed ? hub.name().substring(HubApi.OF_DEPLOYMENT.length()) : null,
-                null, hub.account(), hub.name(), count, null, problem, "", "these workflows do not go on", remedy);
+                null, hub.account(), hub.name(), count, null, problem, "", consequence, remedy);
     }
 
     private static String count(long count, String noun) {

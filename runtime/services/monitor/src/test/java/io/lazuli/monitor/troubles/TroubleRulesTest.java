@@ -74,13 +74,26 @@ class TroubleRulesTest {
     @Test
     void heldWorkflowsAreToldWithoutTheirIds() {
         HubFacts.Hub held = new HubFacts.Hub(
-                "team", "deployment-shop", false, 2, List.of(new HubFacts.Held("id", "reason")), List.of(), List.of());
+                "team", "deployment-shop", false, 2, List.of(new HubFacts.Held("id", "reason")), List.of(), List.of(), List.of());
         Trouble trouble = TroubleRules.of(held, true).orElseThrow();
 
         assertEquals("the hub team/deployment-shop holds 2 workflows whose history no code matches", trouble.problem());
         assertEquals(List.of("shop", ""), List.of(trouble.deployment(), trouble.cause()));
         assertEquals(Optional.empty(),
-                TroubleRules.of(new HubFacts.Hub("team", "well", false, 0, List.of(), List.of(), List.of()), false));
+                TroubleRules.of(new HubFacts.Hub("team", "well", false, 0, List.of(), List.of(), List.of(), List.of()), false));
+    }
+
+    @Test
+    void durableEntitiesThatDoNotGoOnAreToldWithoutTheirIds() {
+        HubFacts.Hub stuck = new HubFacts.Hub("team", "bank", false, 0, List.of(), List.of(), List.of(),
+                List.of(new HubFacts.StuckEntity("@account@a", 1, 0, "transfer", 20, "", false)));
+        HubFacts.Hub unserved = new HubFacts.Hub("team", "bank", false, 0, List.of(),
+                List.of(new HubFacts.Unserved(true, "@account", "", false, 2, true)), List.of(), List.of());
+
+        assertEquals("the hub team/bank has durable entities with a long lock, a full inbox or failing workers",
+                TroubleRules.of(stuck, false).orElseThrow().problem());
+        assertEquals("the hub team/bank has durable entities that no connected worker serves",
+                TroubleRules.of(unserved, false).orElseThrow().problem());
     }
 
     @Test

@@ -12,6 +12,7 @@ import com.azure.storage.queue.QueueClientBuilder;
 import com.azure.storage.queue.models.QueueStorageException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.grpc.StatusRuntimeException;
+import io.lazuli.storage.conformance.workflow.RawCounters;
 import io.lazuli.storage.conformance.workflow.RawHub;
 import io.lazuli.storage.store.disk.Ballast;
 import io.lazuli.storage.workflow.proto.Nothing;
@@ -84,7 +85,10 @@ class FullDiskIT {
     private static void workflowsEndOnAFullDiskAndGoOnAfterwards(LazuliCloud cloud, SmallDisk disk) throws IOException {
         String endpoint = cloud.workflowEndpoint("node-1");
         try (RawHub hub = new RawHub(endpoint, "full"); RawHub doomed = new RawHub(endpoint, "doomed")) {
-            RawHub.Worker worker = hub.work();
+            RawCounters counters = new RawCounters(hub);
+            RawHub.Worker worker = counters.work();
+            counters.signal("@counter@a", 0);
+            WorkItem batch = worker.next();
             hub.start("running", "flow");
             hub.answer(worker.next(), RawHub.task(0, "step", ""));
             WorkItem step = worker.next();
@@ -102,6 +106,12 @@ class FullDiskIT {
             assertTrue(assertThrows(StatusRuntimeException.class, () -> hub.signal("running", "go", "")).getMessage()
                     .contains("the disks of the cloud are full"));
             hub.complete(step, "kept");
+            assertTrue(assertThrows(StatusRuntimeException.class, () -> counters.signal("@counter@a", 0)).getMessage()
+                    .contains("the disks of the cloud are full"));
+            counters.run(batch);
+            assertEquals("1", counters.state("@counter@a"));
+            cloud.command("workflow", "entity", "delete", "@counter@a", "--hub", "full");
+            assertEquals("", counters.state("@counter@a"));
             doomed.terminate("one");
             doomed.call("PurgeInstances", PurgeRequest.newBuilder().setId("one"));
             assertFalse(doomed.get("one").getExists());

@@ -26,6 +26,7 @@ import io.lazuli.storage.workflow.client.Selection;
 import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.proto.Action;
 import io.lazuli.storage.workflow.proto.Event;
+import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.Started;
 import io.lazuli.storage.workflow.proto.Status;
 import io.lazuli.storage.workflow.proto.TaskRequest;
@@ -66,6 +67,7 @@ class HubOperationsTest {
 
     private static final Duration RETENTION = Duration.ofDays(30);
     private static final String MEBIBYTE = "x".repeat(1 << 20);
+    private static final String COUNTER = "@counter@Zoë";
     private static final int STREAMS_HISTORY = 1;
 
     @AutoClose
@@ -129,6 +131,82 @@ class HubOperationsTest {
             assertEquals(stored, Blocking.await(hubs().client(new HubName("copy", "saved")).history("große/Bestellung 1"))
                     .orElseThrow().past());
         }
+    }
+
+    @Test
+    void theStateLockAndWaitersOfADurableEntityGoOnAfterARestore(@TempDir Path backups) {
+        try (RawHub hub = connect("bank")) {
+            RawCounters counters = new RawCounters(hub);
+            lockWithWaiters(counters, "bank");
+            counters.signal(COUNTER, node.clock().epochMillis() + Duration.ofDays(1).toMillis());
+            Header before = Blocking.await(client("bank").header());
+            cloud.command("backup", backups.toString(), "--account", Cloud.ACCOUNT);
+            hub.terminate("holder");
+
+            cloud.command("restore", backups.toString(), "--hub", "bank", "--replace");
+            assertEquals("1", counters.state(COUNTER));
+            assertEquals(before.getEntities(), Blocking.await(client("bank").header()).getEntities());
+            cloud.command("workflow", "hub", "resume", "bank");
+
+            RawHub.Worker worker = counters.work();
+            for (int workflows = 1; workflows <= 2; workflows++) {
+                counters.run(worker.next());
+                Stream.generate(worker::next).limit(workflows).forEach(episode -> {
+                    Event last = episode.getEpisode().getFreshList().getLast();
+                    hub.answer(episode,
+                            RawHub.end(last.hasLockGranted() ? "granted" : last.getEntityCompleted().getResult().getValue()));
+                });
+            }
+            assertEquals(List.of("2", "3", "granted"),
+                    Stream.of("holder", "caller", "next").map(id -> hub.finished(id).getOutput().getValue()).toList());
+            pass(Duration.ofDays(1));
+            counters.run(worker.next());
+            assertEquals("4", counters.state(COUNTER));
+        }
+    }
+
+    @Test
+    void retentionRemovesNoDurableEntityAndAHubWithOnlyThoseIsWatched() {
+        try (RawHub hub = connect("lasting")) {
+            RawCounters counters = new RawCounters(hub);
+            lockWithWaiters(counters, "lasting");
+            pass(Duration.ofMinutes(15));
+            String doctor = cloud.run("doctor", "--json").text();
+            assertTrue(doctor.contains("'holder' has locked the durable entity '" + COUNTER)
+                    && doctor.contains("waiting: 2 operations and 1 lock request"), doctor);
+            assertTrue(metrics().contains(series("workflow_entities_locked", "lasting") + " 1.0"));
+            Stream.of("next", "caller", "holder").forEach(hub::terminate);
+
+            pass(RETENTION.plusDays(1));
+
+            assertFalse(hub.get("holder").getExists());
+            assertEquals("1", counters.state(COUNTER));
+            assertTrue(cloud.run("doctor", "--json").text().contains("lasting serves the durable entity '@counter'"));
+            String metrics = metrics();
+            Map.of("entities", 1, "entities_locked", 0, "entity_waiting_operations", 2, "entity_operations_total", 1,
+                    "entity_failed_signals_total", 0, "unserved_work", 1).forEach((name, value) ->
+                    assertTrue(metrics.contains(series("workflow_" + name, "lasting") + " " + value + ".0"), name));
+        }
+        Blocking.await(hubs().delete(new HubName(Cloud.ACCOUNT, "lasting")));
+    }
+
+    /** The counter is at 1. The calls of "holder" and "caller" wait, and the lock request of "next". No worker is left. */
+    private static void lockWithWaiters(RawCounters counters, String name) {
+        RawHub hub = counters.hub();
+        try (RawHub.Worker worker = counters.work()) {
+            counters.signal(COUNTER, 0);
+            counters.run(worker.next());
+            hub.start("holder", "flow");
+            hub.answer(worker.next(), RawCounters.lock(0, COUNTER));
+            WorkItem granted = worker.next();
+            hub.start("caller", "flow");
+            hub.answer(worker.next(), RawCounters.call(0, COUNTER));
+            hub.start("next", "flow");
+            hub.answer(worker.next(), RawCounters.lock(0, COUNTER));
+            hub.answer(granted, RawCounters.call(1, COUNTER));
+            assertTrue(worker.next().hasBatch());
+        }
+        Await.until("the worker is gone", () -> Blocking.await(client(name).overview()).workers() == 0);
     }
 
     @Test
@@ -296,10 +374,13 @@ class HubOperationsTest {
                     series("workflow_workers", "sick") + " 1.0", "hub=\"sick\",status=\"Held\"} 1.0")) {
                 assertTrue(metrics.contains(line), line);
             }
+            new RawCounters(hub).signal(COUNTER, 0);
+            String withEntities = metrics();
+            assertFalse(metrics.contains(series("workflow_entities", "sick")));
             Path monitoring = Path.of("../../conf/monitoring");
             Pattern.compile("lazuli_workflow\\w+").matcher(Files.readString(monitoring.resolve("dashboard.json"))
                     + Files.readString(monitoring.resolve("alerts.yml"))).results()
-                    .forEach(metric -> assertTrue(metrics.contains("\n" + metric.group() + "{"), metric.group()));
+                    .forEach(metric -> assertTrue(withEntities.contains("\n" + metric.group() + "{"), metric.group()));
 
             hub.terminate("long");
             assertFalse(((HubFacts) node.all(Hooks.DiagnosisTopic.class).stream()

@@ -46,6 +46,11 @@ public final class EntityKeys {
         return ByteBuffer.wrap(key).getLong(key.length - Long.BYTES);
     }
 
+    /** Behind the key of an operation or a lock request, and behind all others of its queue. */
+    public static byte[] queueEnd(byte[] key) {
+        return numbered(key[0], HubRows.idOf(key), Long.MAX_VALUE);
+    }
+
     static byte[] numbered(byte tag, String id, long number) {
         return HubRows.of(tag, id, 1 + Long.BYTES).put((byte) 0).putLong(number).array();
     }

@@ -9,15 +9,23 @@ import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.WorkflowLimits;
 import io.lazuli.storage.workflow.client.Selection;
 import io.lazuli.storage.workflow.client.Snapshot;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.hub.HubReply;
 import io.lazuli.storage.workflow.rows.HubReader;
 import io.lazuli.storage.workflow.rows.HubRows;
 import io.lazuli.storage.workflow.rows.Phase;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +39,7 @@ record HubDiagnosis(HubSurvey survey, Hooks.ScaledRoles scaledRoles) implements 
     /** For so long a role with a rule may take to start its first instance. */
     static final long WAKING_MILLIS = 120_000;
     private static final int ROLES_TIMEOUT_MILLIS = 1_000;
+    private static final int ENTITIES_TIMEOUT_MILLIS = 2_000;
     private static final Logger LOG = LoggerFactory.getLogger(HubDiagnosis.class);
     private static final Selection HELD = new Selection(Set.of(Phase.HELD), 0, Selection.END_OF_TIME, "");
 
@@ -41,13 +50,36 @@ record HubDiagnosis(HubSurvey survey, Hooks.ScaledRoles scaledRoles) implements 
                 .allMatch(observation -> observation.unserved().isEmpty())
                 ? Map.of() : scaled();
         long nowMillis = survey.clock().epochMillis();
+        Map<HubLocation, List<HubFacts.StuckEntity>> stuck = new HashMap<>();
+        int unread = result.hubs() - result.observations().size() + findStuck(result.observations(), nowMillis, stuck);
         List<HubSurvey.HubObservation> notable = result.observations().stream()
                 .map(observation -> withoutWaking(observation, scaled, nowMillis))
                 .filter(observation -> observation.header().getPaused()
                 || observation.count(Phase.HELD) > 0 || !observation.unserved().isEmpty()
-                || !longHistories(observation).isEmpty()).toList();
-        return new HubFacts(result.hubs(), result.hubs() - result.observations().size(), notable.size(),
-                notable.stream().limit(MAX_HUBS).map(this::describe).toList());
+                || stuck.containsKey(observation.location()) || !longHistories(observation).isEmpty()).toList();
+        return new HubFacts(result.hubs(), unread, notable.size(), notable.stream().limit(MAX_HUBS)
+                .map(observation -> describe(observation, stuck.getOrDefault(observation.location(), List.of()))).toList());
+    }
+
+    /** Searches the hubs with the most waiting operations and locks, and returns how many of them have not answered. */
+    private int findStuck(
+            List<HubSurvey.HubObservation> observations, long nowMillis, Map<HubLocation, List<HubFacts.StuckEntity>> found) {
+        ToLongFunction<HubSurvey.HubObservation> load = hub -> hub.entities().getWaitingOperations() + hub.entities().getLocked();
+        Map<HubLocation, CompletableFuture<List<HubFacts.StuckEntity>>> searches = observations.stream()
+                .filter(hub -> !hub.header().getPaused() && load.applyAsLong(hub) > 0)
+                .sorted(Comparator.comparingLong(load).reversed()).limit(MAX_HUBS)
+                .collect(Collectors.toMap(HubSurvey.HubObservation::location, hub ->
+                        new StuckEntities(survey.hubs().rows(hub.location()), hub.header().getResumedMillis(), nowMillis)
+                                .find(MAX_EXAMPLES).toCompletableFuture()
+                                .orTimeout(ENTITIES_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)));
+        searches.forEach((location, search) -> {
+            try {
+                Optional.of(search.join()).filter(stuck -> !stuck.isEmpty()).ifPresent(stuck -> found.put(location, stuck));
+            } catch (CompletionException e) {
+                LOG.debug("the durable entities of the hub {} cannot be read now: {}", location.name(), e.toString());
+            }
+        });
+        return (int) searches.values().stream().filter(CompletableFuture::isCompletedExceptionally).count();
     }
 
     private Map<String, List<String>> scaled() {
@@ -71,16 +103,16 @@ record HubDiagnosis(HubSurvey survey, Hooks.ScaledRoles scaledRoles) implements 
                 observation.timerLagMillis());
     }
 
-    private HubFacts.Hub describe(HubSurvey.HubObservation observation) {
+    private HubFacts.Hub describe(HubSurvey.HubObservation observation, List<HubFacts.StuckEntity> stuck) {
         HubName name = observation.location().name();
         List<Snapshot> held = observation.count(Phase.HELD) == 0 ? List.of()
                 : Blocking.await(survey.hubs().client(name).list(HELD, false, MAX_EXAMPLES, "", false)).values();
         return new HubFacts.Hub(name.account(), name.name(), observation.header().getPaused(), observation.count(Phase.HELD),
                 held.stream().map(Snapshot::head).map(head ->
                         new HubFacts.Held(head.getId(), Events.shortened(head.getHold().getReason(), MAX_REASON_CHARS))).toList(),
-                observation.unserved().stream().limit(MAX_NAMES).map(lane ->
-                        new HubFacts.Unserved(lane.episodes(), lane.name(), lane.version(), lane.large(), lane.open())).toList(),
-                longHistories(observation));
+                observation.unserved().stream().limit(MAX_NAMES).map(lane -> new HubFacts.Unserved(
+                        lane.episodes(), lane.name(), lane.version(), lane.large(), lane.open(), lane.entities())).toList(),
+                longHistories(observation), stuck);
     }
 
     private List<HubFacts.LongHistory> longHistories(HubSurvey.HubObservation observation) {

@@ -3,6 +3,7 @@ package io.lazuli.storage.workflow.service;
 import io.lazuli.service.Samples;
 import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.hub.HubReply;
+import io.lazuli.storage.workflow.proto.EntityCounts;
 import io.lazuli.storage.workflow.rows.Phase;
 import java.util.Collection;
 import java.util.Comparator;
@@ -29,8 +30,9 @@ record HubSamples(HubSurvey survey, BooleanSupplier responsible, int maxNames) i
     /** Hubs that need a person keep their names first. */
     private static final Comparator<HubSurvey.HubObservation> WEIGHT = Comparator
             .<HubSurvey.HubObservation, Boolean>comparing(look -> look.header().getPaused() || look.count(Phase.HELD) > 0)
-            .thenComparingInt(look -> look.work().openEpisodes() + look.work().openTasks())
-            .thenComparingLong(look -> Stream.of(Phase.values()).mapToLong(look::count).sum());
+            .thenComparingLong(
+                    look -> look.entities().getWaitingOperations() + look.work().openEpisodes() + look.work().openTasks())
+            .thenComparingLong(look -> Stream.of(Phase.values()).mapToLong(look::count).sum() + look.entities().getEntities());
 
     @Override
     public void accept(Samples samples) {
@@ -52,9 +54,8 @@ record HubSamples(HubSurvey survey, BooleanSupplier responsible, int maxNames) i
         }
         samples.flag("lazuli.workflow.hub.paused", "Whether the hub waits to be resumed",
                 observations.stream().anyMatch(look -> look.header().getPaused()), labels(hub));
-        samples.gauge(
-                "lazuli.workflow.stored.bytes", "Events and custom statuses", sum(observations, look -> look.header().getBytes()),
-                labels(hub));
+        samples.gauge("lazuli.workflow.stored.bytes", "Events, custom statuses, and states and operations of durable entities",
+                sum(observations, look -> look.header().getBytes()), labels(hub));
         String open = "Work that waits for a worker or is out";
         samples.gauge("lazuli.workflow.open.work", open, sum(observations, look -> look.work().openEpisodes()),
                 labels(hub, "kind", "episode"));
@@ -71,6 +72,25 @@ record HubSamples(HubSurvey survey, BooleanSupplier responsible, int maxNames) i
         samples.gauge("lazuli.workflow.timer.lag.seconds", "For how long the earliest timer has been due",
                 observations.stream().mapToLong(HubSurvey.HubObservation::timerLagMillis).max().orElse(0) / MILLIS_PER_SECOND,
                 labels(hub));
+        if (observations.stream().anyMatch(look -> look.header().hasEntities())) {
+            addEntities(samples, hub, observations.stream().map(HubSurvey.HubObservation::entities).toList());
+        }
+    }
+
+    private static void addEntities(Samples samples, HubName hub, List<EntityCounts> counts) {
+        samples.gauge("lazuli.workflow.entities", "Durable entities that have a state",
+                sum(counts, EntityCounts::getEntities), labels(hub));
+        samples.gauge("lazuli.workflow.entities.locked", "Durable entities that a workflow has locked",
+                sum(counts, EntityCounts::getLocked), labels(hub));
+        samples.gauge("lazuli.workflow.entity.waiting.operations", "Operations that are due and have not finished",
+                sum(counts, EntityCounts::getWaitingOperations), labels(hub));
+        // The hubs that share a series change, and each change would look like an increase.
+        if (!hub.equals(OTHER)) {
+            samples.counter("lazuli.workflow.entity.operations", "Operations that have finished in the life of the hub",
+                    sum(counts, EntityCounts::getFinishedOperations), labels(hub));
+            samples.counter("lazuli.workflow.entity.failed.signals", "Operations that have failed and had no caller",
+                    sum(counts, EntityCounts::getFailedSignals), labels(hub));
+        }
     }
 
     private <T> Map<HubName, List<T>> named(Collection<T> values, Comparator<T> weight, Function<T, HubName> name) {

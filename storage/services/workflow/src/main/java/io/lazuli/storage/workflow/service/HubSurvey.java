@@ -7,6 +7,7 @@ import io.lazuli.storage.workflow.WorkflowException;
 import io.lazuli.storage.workflow.client.Hubs;
 import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.hub.HubReply;
+import io.lazuli.storage.workflow.proto.EntityCounts;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
 import io.lazuli.storage.workflow.rows.HubReader;
@@ -48,6 +49,10 @@ record HubSurvey(Hubs hubs, Clock clock) {
 
         long count(Phase phase) {
             return header.getCountsOrDefault(phase.code(), 0);
+        }
+
+        EntityCounts entities() {
+            return header.getEntities();
         }
 
         /** Held work is not among it, because the hold is its cause. */
@@ -94,8 +99,9 @@ record HubSurvey(Hubs hubs, Clock clock) {
         HubReader rows = hubs.rows(location);
         return rows.header().thenCompose(found -> {
             HubObservation idle = new HubObservation(location, found.orElse(Header.getDefaultInstance()), IDLE, 0);
-            if (idle.header.getPaused()
-                    || Stream.of(Phase.values()).allMatch(phase -> phase.isFinished() || idle.count(phase) == 0)) {
+            // No count tells of the scheduled signals of entities.
+            if (idle.header.getPaused() || (!idle.header.hasEntities()
+                    && Stream.of(Phase.values()).allMatch(phase -> phase.isFinished() || idle.count(phase) == 0))) {
                 return CompletableFuture.completedStage(idle);
             }
             CompletionStage<Boolean> open = hasAny(rows, HubRows.TASK)
