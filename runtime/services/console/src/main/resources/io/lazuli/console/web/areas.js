@@ -58,7 +58,7 @@ const PAGES = [
     allowed: seesSome('deployment'),
   },
   {
-    title: 'Workflows', path: '/workflows', icon: 'workflow', words: 'hubs runs signals orchestrations',
+    title: 'Workflows', path: '/workflows', icon: 'workflow', words: 'hubs runs signals orchestrations durable entities',
     allowed: seesSome('account'),
   },
   {

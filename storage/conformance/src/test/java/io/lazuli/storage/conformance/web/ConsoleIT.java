@@ -95,6 +95,10 @@ class ConsoleIT {
     class Workflows extends WorkflowTests {}
 
     @Nested
+    @Tag(Area.OPERATIONS)
+    class DurableEntities extends DurableEntityTests {}
+
+    @Nested
     @Needs(Prerequisite.POSTGRESQL)
     @Tag(Area.OPERATIONS)
     class Databases extends DatabaseTests {}

@@ -194,7 +194,7 @@ public final class RawHub implements AutoCloseable {
         return events;
     }
 
-    Worker work(WorkRequest.Builder request) {
+    public Worker work(WorkRequest.Builder request) {
         ClientCall<Message, WorkItem> call = channel.newCall(
                 descriptor("GetWorkItems", MethodDescriptor.MethodType.SERVER_STREAMING, WorkItem.getDefaultInstance()),
                 CallOptions.DEFAULT);

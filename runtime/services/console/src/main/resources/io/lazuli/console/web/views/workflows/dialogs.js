@@ -80,8 +80,14 @@ export const setForSdks = (hub, { stepTimeoutSeconds = '', maxItemMib = '' }) =>
   onsubmit: ({ timeout, item }) => hub.create({ stepTimeoutSeconds: timeout || 0, maxItemMib: item || 0 }),
 });
 
-export const deleteHub = hub => confirmDestroy({
-  title: 'Delete hub?', names: [hub.name], typeName: hub.name, text: 'The hub goes with all its workflows, also those that run.',
+const entitiesText = ({ count, waitingOperations } = {}) => [
+  count ? `its ${plural(count, 'durable entity', 'durable entities')}` : 'any durable entities',
+  waitingOperations && plural(waitingOperations, 'waiting operation'),
+].filter(Boolean).join(' and ');
+
+export const deleteHub = (hub, { entities }) => confirmDestroy({
+  title: 'Delete hub?', names: [hub.name], typeName: hub.name,
+  text: `The hub goes with all its workflows, also those that run, and with ${entitiesText(entities)}.`,
   async action() {
     await hub.delete();
     toast(`Deleted the hub ${hub.name}.`);

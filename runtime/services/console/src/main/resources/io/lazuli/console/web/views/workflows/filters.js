@@ -2,6 +2,8 @@
 import { debounce, field, h } from '../../ui/index.js';
 
 const MINUTE_MILLIS = 60_000;
+/** A search may answer with empty pages. So many of them are passed over. */
+const MAX_EMPTY_PAGES = 5;
 const FIELDS = [
   { name: 'prefix', label: 'Id begins with' }, { name: 'name', label: 'Name is' },
   { name: 'tags', label: 'Has the tags', placeholder: 'KEY=VALUE, …' },
@@ -17,6 +19,23 @@ export const filterOf = ({ status, prefix, name, tags = '', since, until }) => (
   fromMillis: since && Math.max(0, new Date(since).getTime()),
   toMillis: until && Math.max(0, new Date(until).getTime() + MINUTE_MILLIS - 1),
 });
+
+/**
+ * The first page of `list(marker)` that has something under the name `rows`. A filter that is half typed is no trouble, nor is
+ * an upgrade under way, so their `problem` comes as an empty page.
+ */
+export async function filledPage(rows, marker, list) {
+  try {
+    let page = await list(marker);
+    for (let passed = 0; passed < MAX_EMPTY_PAGES && page[rows].length === 0 && page.nextMarker; passed++) {
+      page = await list(page.nextMarker);
+    }
+    return page;
+  } catch (error) {
+    if (error.status !== 400 && error.code !== 'NodesTooOld') throw error;
+    return { [rows]: [], problem: error.message };
+  }
+}
 
 /** The conditions in words, for a question. */
 export const filterWords = query => [query.status && ['Status', query.status],

@@ -7,7 +7,7 @@ import {
 } from '../../ui/index.js';
 import { accountNames } from '../storage/frame.js';
 import { createHub } from './dialogs.js';
-import { settingsText, statusBadge, unservedText } from './parts.js';
+import { entityWorkText, settingsText, statusBadge, unservedText } from './parts.js';
 import { Hub, listHubs, ownAccount } from './service.js';
 
 const POLL_MILLIS = 5000;
@@ -45,6 +45,12 @@ export async function showHubs(view) {
         cell: hub => Object.keys(hub.counts).length === 0 ? 'None' : h('span', { class: 'row' }, Object.entries(hub.counts)
           .map(([status, count]) => h(operator ? 'a' : 'span', { href: link(hub, status), class: 'workflow-count' },
             statusBadge(status), ` ${formatNumber(count)}`))),
+      },
+      {
+        title: 'Durable entities', align: 'right',
+        cell: ({ name, entities }) => !entities ? 'None' : [
+          h(operator ? 'a' : 'span', { href: operator && new Hub(account, name).entitiesHref() }, formatNumber(entities.count)),
+          h('div', { class: 'small muted workflow-entity-work' }, entityWorkText(entities))],
       },
       { title: 'Workers', align: 'right', cell: hub => formatNumber(hub.workers) },
       { title: 'Size', align: 'right', cell: hub => formatBytes(hub.bytes) },

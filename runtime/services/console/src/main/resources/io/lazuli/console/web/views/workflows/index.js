@@ -1,4 +1,4 @@
-// Hubs, their workflows, and one workflow as a timeline.
+// Hubs, their workflows and durable entities, and one workflow as a timeline.
 import { DEFAULT_PROJECT, may } from '../../access.js';
 import { api, path } from '../../api.js';
 import { href, navigate } from '../../links.js';
@@ -14,8 +14,9 @@ const MAX_FOUND = 3;
 export const routes = {
   '/workflows': showHubs,
   '/workflows/:deployment': toHubOfDeployment,
-  '/workflows/:account/:hub': async view => (await import('./runs.js')).showRuns(view),
+  '/workflows/:account/:hub': async view => (await import('./hub.js')).showHub(view),
   '/workflows/:account/:hub/:id': async view => (await import('./run.js')).showRun(view),
+  '/workflows/:account/:hub/entities/:id': async view => (await import('./entity.js')).showEntity(view),
 };
 
 async function toHubOfDeployment({ params, query, signal }) {
@@ -24,17 +25,23 @@ async function toHubOfDeployment({ params, query, signal }) {
   if (!signal.aborted) navigate(link, { replace: true });
 }
 
-/** Hubs of the project's account by name, and the workflows of a few by the start of their ids. */
+const findRuns = async (hub, query, signal) => (await hub.list(query, signal)).workflows
+  .map(({ id, name, status }) => ({ title: id, detail: `${hub.name} · ${name} · ${status}`, href: hub.href(id) }));
+
+const findEntities = async (hub, query, signal) => (await hub.listEntities(query, signal)).entities
+  .map(({ id }) => ({ title: id, detail: `${hub.name} · Durable entity`, href: hub.entityHref(id) }));
+
+/** Hubs of the project's account by name, and the workflows or durable entities of a few by the start of their ids. */
 export async function search(text, signal) {
   const account = await ownAccount();
   if (!account || !may('operator', `account/${account}`)) return [];
   const hubs = (await hubNames(account, signal)).map(name => new Hub(account, name));
-  const runs = await Promise.allSettled(hubs.slice(0, MAX_SEARCHED_HUBS).map(async hub =>
-    (await hub.list({ prefix: text, maxResults: MAX_FOUND }, signal)).workflows.map(({ id, name, status }) =>
-      ({ title: id, detail: `${hub.name} · ${name} · ${status}`, href: hub.href(id) }))));
+  const find = text.startsWith('@') ? findEntities : findRuns;
+  const found = await Promise.allSettled(hubs.slice(0, MAX_SEARCHED_HUBS)
+    .map(hub => find(hub, { prefix: text, maxResults: MAX_FOUND }, signal)));
   return [
     ...hubs.filter(hub => hub.name.includes(text.toLowerCase()))
       .map(hub => ({ title: hub.name, detail: 'Hub', href: hub.href() })),
-    ...runs.flatMap(result => result.value ?? []),
+    ...found.flatMap(result => result.value ?? []),
   ];
 }

@@ -1,6 +1,6 @@
 // What the views of workflows have in common.
 import { href } from '../../links.js';
-import { badge, formatDuration, formatNumber, h, timeAgo, userText } from '../../ui/index.js';
+import { badge, formatDuration, formatNumber, h, plural, timeAgo, userText } from '../../ui/index.js';
 
 const TONES = {
   Pending: 'neutral', Running: 'info', Suspended: 'warn', Held: 'bad', Completed: 'ok', Failed: 'bad', Canceled: 'neutral',
@@ -20,6 +20,20 @@ export const statusCell = ({ status, unserved, problem }) => [
   h('span', { class: 'row' }, statusBadge(status), unserved && badge('No worker serves this name', 'warn')),
   problem && h('div', { class: 'truncate small muted', title: problem }, userText(problem))];
 
+export const total = counts => Object.values(counts).reduce((sum, count) => sum + count, 0);
+
+export const workflowLink = (hub, id) => h('a', { href: hub.href(id) }, userText(id));
+export const entityLink = (hub, id) => h('a', { href: hub.entityHref(id) }, userText(id));
+
+export const entityBadges = ({ lockedBy, unserved, waitingOperations }) => [
+  unserved && badge('No worker serves this name', 'warn'),
+  lockedBy ? badge('Locked', 'info') : !unserved && (waitingOperations > 0 ? badge('Busy', 'info') : badge('Idle'))];
+
+/** The locks and the backlog of a hub's durable entities, or ''. */
+export const entityWorkText = ({ locked, waitingOperations } = {}) => [
+  locked && `${formatNumber(locked)} locked`, waitingOperations && plural(waitingOperations, 'waiting operation'),
+].filter(Boolean).join(', ');
+
 /** What a hub has set for the workers of SDKs, as sentences. */
 export const settingsText = ({ stepTimeoutSeconds, maxItemMib }) => [
   stepTimeoutSeconds && `Steps of SDKs time out after ${formatDuration(stepTimeoutSeconds * 1000)}.`,
@@ -33,8 +47,8 @@ export const named = ({ name, version }) =>
 
 /** A name whose work waits for a worker, as a sentence. */
 export const unservedText = unserved => [
-  `${CAUSES[unserved.cause] ?? 'No worker serves'} the ${unserved.kind} `, h('strong', named(unserved)),
-  `. Waiting: ${formatNumber(unserved.waiting)}`,
+  `${CAUSES[unserved.cause] ?? 'No worker serves'} the ${unserved.kind === 'entity' ? 'durable entity' : unserved.kind} `,
+  h('strong', named(unserved)), `. Waiting: ${formatNumber(unserved.waiting)}`,
   unserved.sinceMillis > 0 && [', of which the oldest came ', timeAgo(unserved.sinceMillis)], '.',
   unserved.cause === 'large' && ' The settings of the hub can allow larger items.',
 ];

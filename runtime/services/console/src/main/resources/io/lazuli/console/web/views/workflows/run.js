@@ -4,13 +4,14 @@ import { poll } from '../../live.js';
 import { detached } from '../../ui/detached.js';
 import {
   button, card, download, facts, formatBytes, formatDuration, formatNumber, formatTime, h, notice, pageHeader, patch, plural,
-  sentence, timeAgo, troubleBox, userText,
+  sentence, troubleBox, userText,
 } from '../../ui/index.js';
 import { giveOrder, purgeWorkflow, restartWorkflow, sendSignal } from './dialogs.js';
 import { childrenCard, roundsCard } from './family.js';
 import { hubsCrumb, named, statusBadge } from './parts.js';
 import { Hub } from './service.js';
 import { failureBlock, payloadBlock, timeline } from './timeline.js';
+import { waitsNotice } from './waits.js';
 
 const PAGE_ENTRIES = 100;
 const POLL_MILLIS = 2000;
@@ -37,7 +38,8 @@ export async function showRun(view) {
     patch(status, statusBadge(run.status));
     patch(subtitle, named(run));
     patch(actions, buttons(hub, run, changed));
-    patch(notices, run.warnings.map(text => notice({ tone: 'warn' }, sentence(text))), waits(hub, run));
+    patch(notices, run.warnings.map(text => notice({ tone: 'warn' }, sentence(text))),
+      waitsNotice(hub, run.waits, run.waitCount));
     patch(about, factsOf(hub, run));
     patch(pages, pagesOf(run));
     patch(rounds, roundsCard(run));
@@ -84,19 +86,6 @@ function buttons(hub, { id, status, completedMillis, cancelable }, changed) {
     restart,
     button('Send signal', { icon: 'signal', kind: 'primary', onclick: detached(() => sendSignal(hub, id).then(changed)) }),
   ];
-}
-
-function waits(hub, run) {
-  const line = wait => h('li',
-    wait.workflowId ? h('a', { href: hub.href(wait.workflowId) }, userText(wait.text)) : userText(wait.text), ', ',
-    h('span', { class: 'muted' }, `since ${formatTime(wait.sinceMillis)} (`, timeAgo(wait.sinceMillis), ')',
-      wait.untilMillis && [`, until ${formatTime(wait.untilMillis)} (`, timeAgo(wait.untilMillis), ')'],
-      wait.outSinceMillis && `, out for ${formatDuration(Math.max(0, Date.now() - wait.outSinceMillis))}`,
-      wait.deliveries > 1 && `, handed out ${wait.deliveries} times`,
-      wait.crashes && `, after ${plural(wait.crashes, 'crash', 'crashes')} of its instance`));
-  const more = run.waitCount - run.waits.length;
-  return run.waits.length > 0 && notice({ tone: run.waits.some(wait => wait.stuck) ? 'warn' : 'info', title: 'It waits for' },
-    h('ul', { class: 'workflow-waits' }, run.waits.map(line), more > 0 && h('li', `${formatNumber(more)} more`)));
 }
 
 const factsOf = (hub, run) => facts([

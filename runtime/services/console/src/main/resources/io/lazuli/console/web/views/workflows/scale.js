@@ -1,6 +1,6 @@
 // The time axis of a timeline. Long waits are folded, so that they leave room for the bars of the work.
 
-/** Of a wait in which no step or child runs. */
+/** Of a wait in which no step, child or call runs. */
 const MIN_IDLE_MILLIS = 1000;
 /** A time in which one runs is folded only if it has both this length and so many times that of the usual bar. */
 const MIN_BUSY_MILLIS = 60_000;

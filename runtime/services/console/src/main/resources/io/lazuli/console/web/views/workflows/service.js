@@ -1,4 +1,4 @@
-// The calls on hubs and workflows. Payloads stay text, so that no number is rounded.
+// The calls on hubs, workflows and durable entities. Payloads stay text, so that no number is rounded.
 import { chosenProject, DEFAULT_PROJECT, may } from '../../access.js';
 import { api, apiUrl, path, request } from '../../api.js';
 import { href } from '../../links.js';
@@ -18,6 +18,8 @@ export class Hub {
 
   /** Of the hub's view, or of one of its workflows. */
   href = (id, query) => href(['workflows', this.account, this.name, ...id === undefined ? [] : [id]], query);
+  entitiesHref = query => this.href(undefined, { tab: 'entities', ...query });
+  entityHref = id => href(['workflows', this.account, this.name, 'entities', id]);
 
   describe = signal => api.get(this.base, { signal });
   /** Settings that are not given stay as they are. */
@@ -41,6 +43,13 @@ export class Hub {
   /** `verb` is 'cancel', 'terminate', 'suspend', 'resume' or 'rewind'. */
   order = (verb, id, reason) => api.post(`${this.base}/workflow/${verb}`, { reason }, { query: { id } });
   purge = id => api.delete(`${this.base}/workflow`, { query: { id } });
+
+  listEntities = (query, signal) => api.get(`${this.base}/entities`, { query, signal });
+  /** Gives null for one that does not exist. */
+  showEntity = (id, signal) => api.get(`${this.base}/entity`, { query: { id }, signal })
+    .catch(error => error.code === 'EntityNotFound' ? null : Promise.reject(error));
+  signalEntity = (query, input) => this.#postText('entity/signal', query, input);
+  deleteEntity = id => api.delete(`${this.base}/entity`, { query: { id } });
 
   async #search(rest, { tags = [], ...query }, signal) {
     const address = new URL(apiUrl(`${this.base}/${rest}`, query), location.href);

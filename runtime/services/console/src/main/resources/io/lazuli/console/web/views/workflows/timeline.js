@@ -1,17 +1,19 @@
 // The entries of a workflow, each with a bar for its time. An entry opens to its input, result and attempts.
 import { badge, facts, formatDuration, formatNumber, formatTime, h, icon, patch, plural, userText } from '../../ui/index.js';
+import { entityLink, workflowLink } from './parts.js';
 import { timeScale } from './scale.js';
 
 const KINDS = {
   started: ['Started', 'play'], step: ['Step', 'settings'], child: ['Child', 'workflow'], timer: ['Timer', 'clock'],
   signal: ['Signal', 'signal'], sent: ['Sent signal', 'signal'], suspended: ['Suspended', 'pause'], resumed: ['Resumed', 'play'],
   rewound: ['Rewound', 'undo'], limit: ['Passed a limit, and compensates', 'warn'], ended: ['Ended', 'stop'],
+  call: ['Call', 'layers'], lock: ['Lock', 'lock'], unlock: ['Unlock', 'key'],
 };
 const TONES = { open: 'info', done: 'ok', failed: 'bad' };
 const INPUT_LABELS = {
   signal: 'Payload', sent: 'Payload', suspended: 'Reason', resumed: 'Reason', rewound: 'Reason', limit: 'Limit',
 };
-const OPEN_WORDS = { timer: 'Waiting', signal: 'In the inbox' };
+const OPEN_WORDS = { timer: 'Waiting', lock: 'Waiting', signal: 'In the inbox' };
 const MAX_PREVIEW_CHARS = 200;
 /** More marks would hide the bars. */
 const MAX_MARKED_FOLDS = 12;
@@ -39,7 +41,7 @@ export function timeline(hub) {
     const lastMillis = run.completedMillis ?? Math.max(Date.now(), run.updatedMillis);
     const spanOf = part => ({ from: part.startMillis, to: Math.max(part.startMillis, part.endMillis ?? lastMillis) });
     const scale = timeScale(run.timeline.flatMap(entry =>
-      bars(entry).map(([part]) => ({ ...spanOf(part), busy: entry.attemptCount > 0 }))));
+      bars(entry).map(([part]) => ({ ...spanOf(part), busy: works(entry) }))));
     const percent = share => `${(100 * share).toFixed(1)}%`;
     const place = ({ from, to }) => ({ left: percent(scale.at(from)), width: percent(scale.at(to) - scale.at(from)) });
     const marks = () => scale.folds.length <= MAX_MARKED_FOLDS && scale.folds.map(fold => h('b', { style: place(fold) }));
@@ -71,17 +73,19 @@ function newLine() {
   return { ...parts, item: h('li', h('details', h('summary', parts.head, parts.bars), parts.body)) };
 }
 
-const lasts = entry => entry.attemptCount > 0 || entry.kind === 'timer';
+const works = entry => entry.attemptCount > 0 || entry.kind === 'call';
+
+const lasts = entry => works(entry) || ['timer', 'lock'].includes(entry.kind);
 
 const toneOf = entry => entry.kind === 'limit' ? 'warn'
-  : (entry.state !== 'done' || entry.attemptCount > 0) && TONES[entry.state] || 'neutral';
+  : (entry.state !== 'done' || works(entry)) && TONES[entry.state] || 'neutral';
 
 function head(entry) {
   const [label, symbol] = KINDS[entry.kind] ?? [entry.kind];
   const outcome = entry.failure ? errorText(entry.failure) : entry.result;
   const preview = entry.kind === 'timer' ? `for ${formatTime(entry.fireAtMillis)}`
-    : [entry.workflowId ?? entry.input?.slice(0, MAX_PREVIEW_CHARS), outcome && `→ ${outcome.slice(0, MAX_PREVIEW_CHARS)}`]
-      .filter(Boolean).join(' ');
+    : [entry.entityIds?.join(', '), entry.workflowId ?? entry.input, outcome && `→ ${outcome}`]
+      .filter(Boolean).map(text => text.slice(0, MAX_PREVIEW_CHARS)).join(' ');
   const state = {
     open: OPEN_WORDS[entry.kind] ?? 'Open', failed: entry.kind !== 'ended' && 'Failed', dropped: 'Dropped',
   }[entry.state];
@@ -113,7 +117,9 @@ function body(hub, entry) {
     [lasts(entry) ? 'Began' : 'Time', formatTime(entry.startMillis)],
     entry.fireAtMillis && ['Due', formatTime(entry.fireAtMillis)],
     lasts(entry) && entry.endMillis && ['Ended', formatTime(entry.endMillis)],
-    entry.workflowId && ['Workflow', h('a', { href: hub.href(entry.workflowId) }, userText(entry.workflowId))],
+    entry.workflowId && ['Workflow', workflowLink(hub, entry.workflowId)],
+    entry.entityIds
+      && [entry.entityIds.length === 1 ? 'Entity' : 'Entities', entry.entityIds.map(id => h('div', entityLink(hub, id)))],
     entry.input !== undefined && [inputLabel, payloadBlock(entry.input, inputLabel)],
     entry.result !== undefined && ['Result', payloadBlock(entry.result, 'Result')],
     entry.failure && ['Failure', failureBlock(entry.failure)],
