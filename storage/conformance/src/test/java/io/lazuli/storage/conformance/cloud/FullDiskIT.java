@@ -110,7 +110,7 @@ class FullDiskIT {
                     .contains("the disks of the cloud are full"));
             counters.run(batch);
             assertEquals("1", counters.state("@counter@a"));
-            cloud.command("workflow", "entity", "delete", "@counter@a", "--hub", "full");
+            cloud.command("workflow", "entity", "delete", "@counter@a", "--hub", "full", "--yes");
             assertEquals("", counters.state("@counter@a"));
             doomed.terminate("one");
             doomed.call("PurgeInstances", PurgeRequest.newBuilder().setId("one"));
