@@ -91,7 +91,7 @@ class ContextTest {
                 "stop", "jobs stop", "dev", "rm", "account keys --off", "account roll-key", "account delete",
                 "account lifecycle --set", "account lifecycle --clear", "queue delete", "queue get --delete", "blob rm",
                 "workflow start --replace", "workflow cancel", "workflow terminate", "workflow suspend", "workflow restart",
-                "workflow bulk terminate", "workflow purge",
+                "workflow bulk terminate", "workflow purge", "workflow entity delete",
                 "workflow hub create --retention", "workflow hub delete",
                 "database import", "database end-session", "database password --roll", "database promote", "database delete",
                 "database login remove", "database scratch --off", "database restart",

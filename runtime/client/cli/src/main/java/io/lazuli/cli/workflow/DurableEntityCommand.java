@@ -4,7 +4,6 @@ import io.lazuli.api.workflow.DurableEntityApi;
 import io.lazuli.api.workflow.DurableEntityApi.EntitySummary;
 import io.lazuli.api.workflow.WorkflowApi;
 import io.lazuli.cli.admin.Reply;
-import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +21,7 @@ import picocli.CommandLine.Spec;
         description = "Manages the durable entities of a hub, which the Durable Task SDKs have.",
         subcommands = {
             DurableEntityCommand.ListEntities.class, DurableEntityCommand.Show.class, DurableEntityCommand.Signal.class,
-            DurableEntityCommand.Delete.class, DurableEntityCommand.Clean.class
+            DeleteEntities.class, DurableEntityCommand.Clean.class
         })
 final class DurableEntityCommand implements Runnable {
 
@@ -34,7 +33,7 @@ final class DurableEntityCommand implements Runnable {
         throw new ParameterException(spec.commandLine(), "'workflow entity' needs a command");
     }
 
-    private abstract static class EntityCall extends HubCall {
+    abstract static class EntityCall extends HubCall {
 
         @Override
         final String subject() {
@@ -47,10 +46,6 @@ final class DurableEntityCommand implements Runnable {
 
         @Parameters(index = "0", paramLabel = "ID", description = "The entity's id: @NAME@KEY, or NAME@KEY.")
         String id;
-
-        final DurableEntityApi.OfEntity entity() {
-            return new DurableEntityApi.OfEntity(account(), hub(), id);
-        }
     }
 
     @Command(name = "list", description = "Lists durable entities in the order of their ids.")
@@ -112,7 +107,8 @@ final class DurableEntityCommand implements Runnable {
 
         @Override
         void run() {
-            print(cloud().ask(DurableEntityApi.SHOW, entity()), json, DurableEntityText::of);
+            print(cloud().ask(DurableEntityApi.SHOW, new DurableEntityApi.OfEntity(account(), hub(), id)), json,
+                    DurableEntityText::of);
         }
     }
 
@@ -139,26 +135,6 @@ final class DurableEntityCommand implements Runnable {
                     new DurableEntityApi.SignalEntity(account(), hub(), id, operation, atMillis, bytes)),
                     sent -> atMillis == null ? "Sent " + operation + " to " + id + "."
                             : "Scheduled " + operation + " for " + id + " at " + WorkflowText.time(atMillis) + ".");
-        }
-    }
-
-    @Destroys
-    @Command(name = "delete", description = {
-        "Deletes the state and the waiting operations of a durable entity that is not locked.",
-        "Waiting calls fail. Scheduled signals stay."})
-    static final class Delete extends Named {
-
-        @Mixin
-        private Confirmation confirmation;
-
-        @Override
-        void run() {
-            confirmation.require(() -> {
-                EntitySummary found = cloud().call(DurableEntityApi.SHOW, entity()).entity();
-                return "delete the durable entity " + found.id() + " of the hub " + hub() + ", with its state and "
-                        + DurableEntityText.operations(found.waitingOperations());
-            });
-            tell(cloud().ask(DurableEntityApi.DELETE, entity()), done -> "Deleted " + id + ".");
         }
     }
 

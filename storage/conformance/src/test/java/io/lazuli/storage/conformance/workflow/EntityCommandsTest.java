@@ -19,7 +19,6 @@ import io.lazuli.storage.workflow.proto.LockRequested;
 import io.lazuli.storage.workflow.proto.OperationResult;
 import io.lazuli.storage.workflow.proto.OperationSuccess;
 import io.lazuli.storage.workflow.proto.SignalEntityRequest;
-import io.lazuli.storage.workflow.proto.State;
 import io.lazuli.storage.workflow.proto.UnlockSent;
 import io.lazuli.storage.workflow.proto.WorkFilter;
 import io.lazuli.storage.workflow.proto.WorkFilters;
@@ -103,6 +102,19 @@ class EntityCommandsTest {
     }
 
     @Test
+    void allOfOneNameAreCountedAndDeleted() {
+        succeed("entity", "signal", "@carts@1", "add");
+        for (int key = 0; key < 40; key++) {
+            hub.call("SignalEntity", SignalEntityRequest.newBuilder().setId("@cart@" + key).setOperation("add"));
+        }
+
+        assertRefused("none may be empty", "entity", "delete", "--prefix", "", "--yes");
+        assertRefused("would delete 40 durable entities", "entity", "delete", "--name", "cart");
+        assertEquals(40, succeed("entity", "delete", "--name", "cart", "--yes", "--json").json().path("deleted").asInt());
+        assertEquals(List.of("@carts@1"), ids());
+    }
+
+    @Test
     void showTellsWhoHasAnEntityAndItsLastFault() {
         succeed("entity", "signal", "@account@a", "add", "\"private\"");
         assertContains("a worker: none serves the entity 'account'", succeed("entity", "show", "@account@a"));
@@ -152,6 +164,7 @@ class EntityCommandsTest {
         assertEquals("Released 0 orphaned locks.\n", succeed("entity", "clean").text());
         assertEquals(List.of("@account@a", "@account@b"), ids("--locked"));
         assertRefused("'first' holds or awaits the lock", "entity", "delete", "@account@b", "--yes");
+        assertRefused("has refused 2 of 2", "entity", "delete", "--prefix", "@acc", "--yes");
 
         answer(hub, accounts(hub).next(), SEVEN, "7");
         hub.answer(flows.next(),
