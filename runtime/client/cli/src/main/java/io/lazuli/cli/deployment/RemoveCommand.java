@@ -110,7 +110,7 @@ public final class RemoveCommand extends CloudCommand {
     }
 
     /** Entities and workflows count even if they have stored nothing yet, because they may at any moment. */
-    private static List<String> losses(List<Deployment.Role> roles, Optional<Boolean> stored) {
+    static List<String> losses(List<Deployment.Role> roles, Optional<Boolean> stored) {
         List<String> losses = new ArrayList<>();
         for (Deployment.Role role : roles) {
             String of = " of the role '" + role.name() + "'";
@@ -122,8 +122,14 @@ public final class RemoveCommand extends CloudCommand {
                 losses.add("the stored events of the actors" + of);
             }
         }
-        return losses.isEmpty() && stored.orElse(false)
-                ? List.of("what actors, entities and workflows have stored under this name") : losses;
+        if (losses.isEmpty() && stored.orElse(false)) {
+            losses.add("what actors, entities and workflows have stored under this name");
+        }
+        // A role of any kind may use the hub through an SDK.
+        if (!losses.isEmpty() && stored.orElse(true)) {
+            losses.add("any workflows and durable entities in the deployment's hub");
+        }
+        return losses;
     }
 
     private <R> Optional<R> found(AdminClient admin, Endpoint<OfDeployment, R> endpoint) {

@@ -13,10 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,6 +34,7 @@ final class DeleteEntities extends DurableEntityCommand.EntityCall {
 
     private static final int MAX_PARALLEL = 16;
     private static final int MAX_SHOWN_REFUSALS = 10;
+    private static final int MAX_SHOWN_NAMES = 8;
     /** Their ids are in memory, so that only those are deleted that were counted. */
     private static final int MAX_SELECTED = 200_000;
 
@@ -51,7 +55,7 @@ final class DeleteEntities extends DurableEntityCommand.EntityCall {
     private final List<String> refusals = new ArrayList<>();
 
     /** @param more whether further ones may match */
-    private record Selection(List<String> ids, long withState, long waitingOperations, boolean more) {}
+    private record Selection(List<String> ids, Set<String> names, long withState, long waitingOperations, boolean more) {}
 
     /** What {@code --json} prints for many. */
     record Report(int selected, int deleted, int refused, List<String> refusedExamples, boolean more) {}
@@ -77,6 +81,7 @@ final class DeleteEntities extends DurableEntityCommand.EntityCall {
 
     private Selection select() {
         List<String> ids = new ArrayList<>();
+        Set<String> names = new TreeSet<>();
         long withState = 0;
         long operations = 0;
         String marker = null;
@@ -85,12 +90,13 @@ final class DeleteEntities extends DurableEntityCommand.EntityCall {
                     new DurableEntityApi.ListEntities(account(), hub(), name, prefix, null, null, WorkflowApi.MAX_PAGE, marker));
             for (EntitySummary entity : page.entities()) {
                 ids.add(entity.id());
+                names.add(entity.name());
                 withState += entity.stateBytes() == null ? 0 : 1;
                 operations += entity.waitingOperations();
             }
             marker = page.nextMarker();
         } while (marker != null && ids.size() < MAX_SELECTED);
-        return new Selection(ids, withState, operations, marker != null);
+        return new Selection(ids, names, withState, operations, marker != null);
     }
 
     private void deleteMany(Selection selection) {
@@ -98,7 +104,7 @@ final class DeleteEntities extends DurableEntityCommand.EntityCall {
         if (!ids.isEmpty()) {
             confirmation.require(() -> "delete " + ids.size() + (ids.size() == 1 ? " durable entity" : " durable entities")
                     + " of the hub " + hub() + " (" + selection.withState() + " with state, "
-                    + DurableEntityText.operations(selection.waitingOperations()) + ")");
+                    + DurableEntityText.operations(selection.waitingOperations()) + "), " + named(selection.names()));
         }
         deleteAll(ids);
         if (json) {
@@ -114,6 +120,12 @@ final class DeleteEntities extends DurableEntityCommand.EntityCall {
         if (refused > 0) {
             throw new CliException("the hub has refused " + refused + " of " + ids.size());
         }
+    }
+
+    /** The prefix {@code @cart} also selects the name {@code cartoon}, which a count alone would hide. */
+    static String named(Set<String> names) {
+        return names.stream().limit(MAX_SHOWN_NAMES).collect(Collectors.joining("', '", "named '", "'"))
+                + (names.size() > MAX_SHOWN_NAMES ? " and " + (names.size() - MAX_SHOWN_NAMES) + " more" : "");
     }
 
     private void deleteAll(List<String> ids) {

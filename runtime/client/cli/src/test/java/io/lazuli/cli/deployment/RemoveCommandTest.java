@@ -12,7 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,10 +22,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RemoveCommandTest {
 
     private static final String QUESTION = "all entities of the role 'cart'";
+    private static final String OF_HUB = "workflows and durable entities";
     private static final String ON_TERMINAL = "import pty, sys; sys.exit(pty.spawn(sys.argv[1:]) >> 8)";
 
     @TempDir
     private Path folder;
+
+    @Test
+    void theQuestionNamesTheHubAlsoWithoutRolesThatHaveState() {
+        assertTrue(RemoveCommand.losses(List.of(), Optional.of(true)).getLast().contains(OF_HUB));
+        assertEquals(List.of(), RemoveCommand.losses(List.of(), Optional.of(false)));
+    }
 
     @ParameterizedTest
     @CsvSource({"true, n, --no-wait, true, false", "true, y, --no-wait, true, true", "true, n, --yes, false, true",
@@ -55,6 +64,7 @@ class RemoveCommandTest {
             assertTrue(ended, output);
             assertEquals(removes ? 0 : 1, rm.exitValue(), output);
             assertEquals(asks, output.contains(QUESTION), output);
+            assertEquals(asks, output.contains(OF_HUB), output);
             assertEquals(removes, cloud.requests().stream().anyMatch(request -> request.startsWith("DELETE")), output);
         }
     }

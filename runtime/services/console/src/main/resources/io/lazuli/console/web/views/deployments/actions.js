@@ -51,6 +51,7 @@ export function remove(live) {
   const explain = () => patch(consequence, state.control.value === 'keep'
     ? notice({}, 'Its settings and history cannot be brought back. The next deployment of this name finds the state again.')
     : notice({ tone: 'warn' }, 'Its settings, its history and this state cannot be brought back, except from a backup.',
+      ' Any workflows and durable entities in its hub are deleted.',
       state.control.value === 'purge'
         ? ' Its logs and the grants on it go too, and every project can use its name. Any volumes are deleted at once.'
         : ' Any volumes are deleted after a week.'));
