@@ -28,7 +28,7 @@ final class EntityChanges {
     /** @param mailed whether the hub has sent it. Nobody hears the answer then, so no limit refuses it */
     static HubReply apply(EntityTransition change, EntityChange command, boolean mailed) {
         return switch (command.getKindCase()) {
-            case OPERATION -> mailed ? receive(change, command.getOperation()) : admitSignal(change, command.getOperation());
+            case OPERATION -> mailed ? deliver(change, command.getOperation()) : admitSignal(change, command.getOperation());
             case LOCK -> requestLock(change, command.getLock());
             case UNLOCK -> mailed ? unlock(change, command.getUnlock()) : releaseOrphan(change, command.getUnlock());
             case ANSWER -> BatchRecording.answered(change, command.getAnswer());
@@ -54,6 +54,11 @@ final class EntityChanges {
         }
         EntityMail.signal(change.hub, change.id, signal.toBuilder(), change.nowMillis);
         return HubReply.CHANGED;
+    }
+
+    private static HubReply deliver(EntityTransition change, QueuedOperation mailed) {
+        EntityMail.countScheduled(change.hub.header, mailed, -1);
+        return receive(change, mailed);
     }
 
     private static HubReply receive(EntityTransition change, QueuedOperation operation) {

@@ -7,6 +7,7 @@ import io.lazuli.storage.workflow.proto.EntityCallCompleted;
 import io.lazuli.storage.workflow.proto.EntityChange;
 import io.lazuli.storage.workflow.proto.Event;
 import io.lazuli.storage.workflow.proto.Failure;
+import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.LockAcquired;
 import io.lazuli.storage.workflow.proto.OperationFailure;
 import io.lazuli.storage.workflow.proto.OperationResult;
@@ -66,8 +67,16 @@ public final class EntityMail {
         hub.noteEntities();
         if (dueMillis > nowMillis) {
             hub.schedule(operation(entityId, signal.clearSender()), dueMillis, nowMillis);
+            countScheduled(hub.header, signal.build(), 1);
         } else {
-            hub.send(operation(entityId, signal));
+            hub.send(operation(entityId, signal.clearMillis()));
+        }
+    }
+
+    /** Adds the mail of a scheduled signal to the bytes of the hub, or with the sign -1 takes it out. Other mail is free. */
+    static void countScheduled(Header.Builder header, QueuedOperation mailed, int sign) {
+        if (mailed.getMillis() != 0) {
+            header.setBytes(header.getBytes() + (long) sign * mailed.getSerializedSize());
         }
     }
 }

@@ -4,6 +4,7 @@ import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.store.Row;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.recovery.RecoveredStore;
+import io.lazuli.storage.workflow.proto.Command;
 import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.OpenTask;
@@ -65,6 +66,7 @@ public final class HubMending {
         }
         hub.eachMail(row -> {
             hub.noteNumber(ByteBuffer.wrap(row.key()).getLong(row.key().length - Long.BYTES));
+            EntityMail.countScheduled(header, HubRows.parse(Command.parser(), row.value()).getEntity().getOperation(), 1);
             steps.reviewMail(row);
         });
         new EntityMending(hub, steps, nowMillis).run(lostStates, hitEntities);

@@ -45,7 +45,9 @@ class EntityMeterTest {
 
     @Test
     void anOperationIsStoredUntilItHasRunAndAStateUntilItIsDeleted() {
-        entities.send(ID, "x".repeat(100), 0);
+        entities.send(ID, "x".repeat(100), 1_000);
+        assertTrue(hub.state.header.getBytes() > 100);
+        entities.flows.pass(1_000);
         assertTrue(hub.state.header.getBytes() > 100);
         entities.drain(ID);
         assertEquals(100, hub.state.header.getBytes());
