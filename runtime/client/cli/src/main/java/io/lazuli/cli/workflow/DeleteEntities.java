@@ -8,7 +8,6 @@ import io.lazuli.cli.admin.Patience;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
-import io.lazuli.kernel.Failures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -139,7 +138,7 @@ final class DeleteEntities extends DurableEntityCommand.EntityCall {
                         .forEach(outcome -> count(outcome.join()));
             }
         } catch (CompletionException e) {
-            throw new CliException(Failures.cause(e).getMessage() + "; at least " + deleted + " of " + ids.size()
+            throw new CliException(e.getCause().getMessage() + "; at least " + deleted + " of " + ids.size()
                     + " are deleted. Repeat the command for the rest");
         }
     }
