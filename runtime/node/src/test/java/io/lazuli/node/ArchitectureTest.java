@@ -29,6 +29,7 @@ import java.util.Timer;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +57,12 @@ class ArchitectureTest {
     @BeforeAll
     static void read() {
         ours = new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages("io.lazuli");
+    }
+
+    /** Another test of this JVM imports all classes too, and the heap does not hold two such graphs. */
+    @AfterAll
+    static void release() {
+        ours = null;
     }
 
     @Test
