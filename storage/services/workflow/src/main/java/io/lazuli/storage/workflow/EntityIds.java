@@ -1,5 +1,6 @@
 package io.lazuli.storage.workflow;
 
+import java.util.List;
 import java.util.Locale;
 
 /** The ids of durable entities: {@code @name@key}. The name is in lower case, and the key may be empty or have further @. */
@@ -24,6 +25,11 @@ public final class EntityIds {
         String marked = isEntity(text) ? text : MARK + text;
         String name = markedName(marked);
         return name.toLowerCase(Locale.ROOT) + marked.substring(name.length());
+    }
+
+    /** The entities of a critical section, each once and in the order in which they are locked. */
+    public static List<String> inLockOrder(List<String> ids) {
+        return ids.stream().map(EntityIds::normalized).distinct().sorted().toList();
     }
 
     /** The name with its @ in front. Lanes and filters have it in this form. */

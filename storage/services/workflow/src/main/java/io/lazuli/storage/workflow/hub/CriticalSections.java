@@ -29,7 +29,7 @@ final class CriticalSections {
     /** A section that has no lock yet. */
     static CriticalSection.Builder of(LockRequested request) {
         return CriticalSection.newBuilder().setId(request.getSectionId())
-                .addAllEntities(request.getEntitiesList().stream().map(EntityIds::normalized).distinct().sorted().toList());
+                .addAllEntities(EntityIds.inLockOrder(request.getEntitiesList()));
     }
 
     /** A lock that no open section wants is given back. */

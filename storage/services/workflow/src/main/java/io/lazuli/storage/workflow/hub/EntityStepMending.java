@@ -1,6 +1,5 @@
 package io.lazuli.storage.workflow.hub;
 
-import io.lazuli.storage.store.Row;
 import io.lazuli.storage.workflow.EntityIds;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.proto.Command;
@@ -71,13 +70,12 @@ final class EntityStepMending {
     }
 
     /** Notes the calls and answers that are on their way. Requests and grants of locks go, since {@link #finish} asks again. */
-    void reviewMail(Row row) {
-        Command mail = HubRows.parse(Command.parser(), row.value());
+    void reviewMail(byte[] key, Command mail) {
         if (mail.hasEntity()) {
             hub.noteEntities();
         }
         if (mail.hasLockAcquired() || mail.getEntity().hasLock()) {
-            hub.delete(row.key());
+            hub.delete(key);
         } else if (mail.getEntity().hasOperation()) {
             noteSurvivor(mail.getEntity().getOperation().getSender());
         } else if (mail.getOutcome().hasEntityCompleted() || mail.getOutcome().hasEntityFailed()) {

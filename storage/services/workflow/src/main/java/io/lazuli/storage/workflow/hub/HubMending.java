@@ -66,8 +66,9 @@ public final class HubMending {
         }
         hub.eachMail(row -> {
             hub.noteNumber(ByteBuffer.wrap(row.key()).getLong(row.key().length - Long.BYTES));
-            EntityMail.countScheduled(header, HubRows.parse(Command.parser(), row.value()).getEntity().getOperation(), 1);
-            steps.reviewMail(row);
+            Command mail = HubRows.parse(Command.parser(), row.value());
+            EntityMail.countScheduled(header, mail.getEntity().getOperation(), 1);
+            steps.reviewMail(row.key(), mail);
         });
         new EntityMending(hub, steps, nowMillis).run(lostStates, hitEntities);
         steps.finish(id -> {

@@ -146,9 +146,8 @@ public final class HistoryPages {
                     .payload(signal.hasInput(), signal.getInput());
         }
 
-        /** In the form and the order in which the hub locks them. */
         Parts to(List<String> entities) {
-            entityIds = entities.isEmpty() ? null : entities.stream().map(EntityIds::normalized).distinct().sorted().toList();
+            entityIds = entities.isEmpty() ? null : EntityIds.inLockOrder(entities);
             return this;
         }
 
