@@ -39,13 +39,13 @@ public final class SpeedBenchmark implements Callable<Integer> {
 
     enum Part {
         START, PEER, ENTITIES, QUEUE_ROLE, BLOBS, SWAP, GATEWAY, TLS, WORKFLOWS, SLEEPERS, SANDBOX, DECISION, DATABASE, TOKEN,
-        SIGN_IN, RESTORE, ARCHIVE, CHANGES, STEP_COST, NETWORK, VOLUME, IMAGE, DURABLE_ENTITIES
+        SIGN_IN, RESTORE, ARCHIVE, CHANGES, STEP_COST, NETWORK, VOLUME, IMAGE, DURABLE_ENTITIES, WAITS
     }
 
     @Option(names = "--distribution", required = true, description = "The distribution to measure.")
     private Path distribution;
 
-    @Option(names = "--beside", description = "Another distribution, with which up and down are compared.")
+    @Option(names = "--beside", description = "Another distribution, with which START and WAITS are compared.")
     private Optional<Path> beside;
 
     @Option(names = "--postgres", description = "The directory of PostgreSQL's programs, for the peers.")
@@ -57,11 +57,20 @@ public final class SpeedBenchmark implements Callable<Integer> {
     @Option(names = "--azurite", description = "The program azurite-blob, with which blobs are compared.")
     private Optional<Path> azurite;
 
+    @Option(names = "--rclone", description = "The program rclone, with which WAITS compares sync.")
+    private Optional<Path> rclone;
+
     @Option(names = "--parts", split = ",",
             description = "What to measure. GATEWAY needs nginx and wrk, SANDBOX bubblewrap, DATABASE pgbench and haproxy."
                     + " ARCHIVE needs pgbench, NETWORK wrk, VOLUME python3, IMAGE buildah, DURABLE_ENTITIES node and npm."
                     + " TLS and the parts after it run only if named.")
     private Set<Part> parts = EnumSet.range(Part.START, Part.GATEWAY);
+
+    @Option(names = "--waits", split = ",", description = "The trials of WAITS. Each has its own number of nodes.")
+    private Set<Waits.Kind> waitKinds = EnumSet.allOf(Waits.Kind.class);
+
+    @Option(names = "--documents", defaultValue = "18000", description = "How many WAITS gives to the team site.")
+    private int documents;
 
     @Option(names = "--nodes", split = ",", defaultValue = "1,3", description = "The sizes of the clouds.")
     private List<Integer> sizes;
@@ -98,6 +107,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
     private Rounds rounds;
     private Path directory;
     private Servers servers;
+    private Waits waits;
 
     public static void main(String[] args) {
         System.exit(new CommandLine(new SpeedBenchmark()).setCaseInsensitiveEnumValuesAllowed(true).execute(args));
@@ -112,6 +122,9 @@ public final class SpeedBenchmark implements Callable<Integer> {
         rounds = new Rounds(Duration.ofSeconds(warmUpSeconds), roundCount, Duration.ofSeconds(seconds));
         directory = Files.createTempDirectory(data.toAbsolutePath(), "speed");
         servers = new Servers(directory);
+        waits = new Waits(Stream.concat(Stream.of(distribution), beside.stream()).map(Path::toAbsolutePath).toList(), directory,
+                portOffset, new WaitSide.Options(rounds, connections, megabytes, documents, azurite.map(Path::toAbsolutePath),
+                        rclone.map(Path::toAbsolutePath)));
         // Nodes outlive the process that started them, also after Ctrl-C.
         Runtime.getRuntime().addShutdownHook(new Thread(this::cleanUp));
         for (int nodes : sizes) {
@@ -173,7 +186,12 @@ public final class SpeedBenchmark implements Callable<Integer> {
                 new DecisionLoad(cloud(distribution, nodes), table).measure(Duration.ofSeconds((long) roundCount * seconds));
             }
         }
-        System.out.println(table + "\n");
+        if (!parts.equals(Set.of(Part.WAITS))) {
+            System.out.println(table + "\n");
+        }
+        if (parts.contains(Part.WAITS) && !waits.measure(waitKinds)) {
+            return CommandLine.ExitCode.SOFTWARE;
+        }
         return parts.contains(Part.GATEWAY) ? new CommandLine(new GatewayBenchmark()).execute("--warm-up", "25") : 0;
     }
 
@@ -354,6 +372,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
 
     private void cleanUp() {
         try {
+            waits.end();
             servers.close();
             for (LaunchedCloud cloud : clouds) {
                 cloud.end();
