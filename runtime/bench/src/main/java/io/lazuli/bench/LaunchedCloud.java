@@ -14,8 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
@@ -37,6 +39,7 @@ final class LaunchedCloud {
     private Path distribution;
     private int nodes;
     private boolean ended;
+    private final Set<Path> prepared = new HashSet<>();
 
     /** @param data does not exist yet, but its parent does */
     LaunchedCloud(Path distribution, Path data, int nodes, int portOffset) {
@@ -69,6 +72,15 @@ final class LaunchedCloud {
 
     /** Starts the cloud, or its nodes that have ended, and returns how long {@code lazuli up} took. */
     synchronized Duration up() throws IOException, InterruptedException {
+        // Otherwise the archives for fast starts would be recorded during the measurement.
+        if (!ended && prepared.add(distribution)) {
+            lazuli("prepare");
+        }
+        return upUnprepared();
+    }
+
+    /** The same, whether the archives for fast starts exist or not. */
+    synchronized Duration upUnprepared() throws IOException, InterruptedException {
         if (ended) {
             throw new InterruptedException("the benchmark ends");
         }

@@ -42,11 +42,11 @@ final class Waits {
 
             case DEV -> List::of;
 
-            case FIRST_UP -> List::of;
+            case FIRST_UP -> new FirstUpWait(side);
 
             case CLONE -> List::of;
 
-            case UP -> List::of;
+            case UP -> new UpWait(side);
 
             case UPDATE -> List::of;
 

@@ -228,6 +228,23 @@ class LauncherTest {
         assertFalse(Files.exists(launcher.resolveSibling("../archives")));
     }
 
+    @Test
+    void noCommandWaitsForAnArchiveThatACloudRecords() throws Exception {
+        Path java = jdk("asked", "25").resolve("bin/java");
+        Files.writeString(java, Files.readString(java) + "case $* in *rehearse*) touch \"$HOME/recorded\" ;; esac\n");
+        Map<String, String> environment = Map.of("LAZULI_JAVA_HOME", home.resolve("asked").toString());
+        run(launcher, environment, "--data", "cloud", "up");
+        Path archives = launcher.resolveSibling("../archives").toRealPath().toFile().listFiles()[0].toPath();
+        Path marker = Files.createFile(archives.resolve("cli.jsa." + ProcessHandle.current().pid() + ".recording"));
+        run(launcher, environment, "status");
+        assertFalse(Files.exists(home.resolve("recorded")));
+        assertTrue(run(launcher, environment, "node", "--config", "node.conf").output().contains(archives + "/role-host.aot"));
+
+        Files.move(marker, archives.resolve("cli.jsa." + Integer.MAX_VALUE + ".recording"));
+        run(launcher, environment, "status");
+        assertTrue(Files.exists(home.resolve("recorded")));
+    }
+
     /** A JDK whose java prints the JDK's name and its arguments, each in brackets. */
     private Path jdk(String name, String version) throws IOException {
         Path jdk = home.resolve(name);

@@ -1,13 +1,13 @@
 package io.lazuli.cli.demo;
 
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.local.BackgroundRecording;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.CloudStarter;
 import io.lazuli.cli.local.CloudStopper;
 import io.lazuli.cli.local.Interruption;
 import io.lazuli.cli.local.NodeLauncher;
 import io.lazuli.cli.local.PortPlan;
-import io.lazuli.cli.local.StartArchive;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.kernel.config.TextEncoding;
@@ -57,7 +57,6 @@ public final class DemoCommand extends CloudCommand {
             String task = file == null ? "runs a guestbook"
                     : "counts the words of " + file.getFileName() + " (" + lines + " lines with text)";
             story.print(story.bold("Lazuli") + " " + task + " on a cloud of three nodes, and kills one of them on the way.\n");
-            StartArchive.recordIfMissing(story::note);
             CloudStarter starter = new CloudStarter(cloud, NodeLauncher.shipped(options().environment()), story::progress);
             int offset = PortPlan.freeOffset("127.0.0.1", NODES, 0)
                     .orElseThrow(() -> new CliException("there are not enough free ports for three nodes"));
@@ -70,6 +69,7 @@ public final class DemoCommand extends CloudCommand {
                     : new Demonstration(story, home, started, file, lines).run();
             if (keep) {
                 starter.start(OptionalInt.empty(), OptionalInt.empty(), START_TIMEOUT_MILLIS);
+                new BackgroundRecording(cloud).startIfNeeded(story::note);
                 if (proof instanceof GuestbookProof guestbook) {
                     story.print("Sign the guestbook yourself: " + story.bold(guestbook.deployed().url()));
                 }

@@ -3,6 +3,8 @@ package io.lazuli.cli.local;
 import io.lazuli.api.cluster.NodeApi;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -60,6 +62,7 @@ public final class CloudStopper {
             List<ProcessHandle> alive = Processes.awaitEnd(late, KILL_WAIT_MILLIS);
             cloud.nodes().stream().filter(node -> node.process().isEmpty()).forEach(LocalNode::forgetProcess);
             endRoleHosts(roleHosts);
+            endRecording();
             running.forEach((node, process) -> {
                 if (alive.contains(process)) {
                     throw new CliException(node.id() + " (process " + process.pid()
@@ -70,6 +73,14 @@ public final class CloudStopper {
                     List.copyOf(running.keySet()),
                     running.entrySet().stream().filter(entry -> late.contains(entry.getValue())).map(Map.Entry::getKey).toList(),
                     (System.nanoTime() - begin) / 1_000_000);
+        }
+    }
+
+    private void endRecording() {
+        try {
+            new BackgroundRecording(cloud).end();
+        } catch (IOException | UncheckedIOException e) {
+            progress.accept("the scratch files of the archives for fast starts were not deleted: " + e.getMessage());
         }
     }
 

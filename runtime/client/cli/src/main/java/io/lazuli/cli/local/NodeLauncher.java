@@ -18,9 +18,15 @@ public final class NodeLauncher {
 
     private final List<String> command;
     private final Map<String, String> environment;
+    private final boolean ownSession;
 
     /** @param command the launcher and what comes before {@code --config}; @param environment added to this process' own */
     public NodeLauncher(List<String> command, Map<String, String> environment) {
+        this(command, environment, true);
+    }
+
+    private NodeLauncher(List<String> command, Map<String, String> environment, boolean ownSession) {
+        this.ownSession = ownSession;
         this.command = List.copyOf(command);
         this.environment = Map.copyOf(environment);
     }
@@ -38,9 +44,14 @@ public final class NodeLauncher {
         return new NodeLauncher(List.of("/bin/sh", script, "node"), all);
     }
 
+    /** Its nodes keep the priority of this process' session. */
+    NodeLauncher inThisSession() {
+        return new NodeLauncher(command, environment, false);
+    }
+
     ProcessHandle start(LocalNode node, List<String> arguments) {
         List<String> line = new ArrayList<>();
-        findOnPath("setsid").ifPresentOrElse(setsid -> line.add(setsid.toString()), () -> line.add("nohup"));
+        line.add(findOnPath("setsid").filter(setsid -> ownSession).map(Path::toString).orElse("nohup"));
         line.addAll(command);
         line.add("--config");
         line.add(node.confFile().toString());
@@ -60,7 +71,7 @@ public final class NodeLauncher {
         }
     }
 
-    private static Optional<Path> findOnPath(String program) {
+    static Optional<Path> findOnPath(String program) {
         for (String directory : System.getenv().getOrDefault("PATH", "/usr/bin:/bin").split(File.pathSeparator)) {
             Path candidate = Path.of(directory.isEmpty() ? "." : directory, program);
             if (Files.isExecutable(candidate)) {

@@ -18,9 +18,9 @@ final class Rehearsal {
 
     private Rehearsal() {}
 
-    static void run(Work work) throws IOException {
+    static void run(Path parent, Work work) throws IOException {
         List<ProcessHandle> others = ProcessHandle.current().children().toList();
-        Path scratch = Files.createTempDirectory("lazuli-rehearsal");
+        Path scratch = Files.createTempDirectory(parent, "lazuli-rehearsal");
         Runnable cleanUp = () -> {
             kill(ProcessHandle.current().children().filter(child -> !others.contains(child)).toList());
             delete(scratch);

@@ -15,10 +15,15 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,14 +39,21 @@ public final class StartArchive {
     private static final int FIRST_JAVA_WITH_AOT = 25;
     /** It limits its own time. */
     private static final String ROLE_HOST_RECORDER = "io.lazuli.host.process.RoleHostArchive";
-    /** Away from the ports of the clouds that are started by hand. */
-    private static final int REHEARSAL_PORT_OFFSET = 5_000;
-    private static final long READY_TIMEOUT_MILLIS = 60_000;
-    /** Writing the archive comes after the node's own stop. */
-    private static final long STOP_TIMEOUT_MILLIS = 60_000;
+    /** Between the ports of all clouds whose offset is a multiple of 100, since one of them may start meanwhile. */
+    private static final int REHEARSAL_PORT_OFFSET = 5_005;
+    /** The owner's options that an archive must fit. Others may name ports and files of the real cloud. */
+    private static final Pattern HEAP_OPTION = Pattern.compile("-Xm[snx].*|-XX:[+-](Use|Unlock).*");
+    /** It has the process id of its recorder in its name. The launcher follows the same rule. */
+    private static final Pattern UNFINISHED = Pattern.compile("[a-z-]+\\.(?:aot|jsa)\\.([0-9]{1,10})(?:\\..*)?");
+    private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(10);
+    /** In the background, a recording that fails later than this may only have been starved by the cloud. */
+    private static final Duration STARVED_AFTER = Duration.ofSeconds(60);
+    /** For the start of the node, and again for its stop, at which it writes the archive. */
+    private static final long TIMEOUT_MILLIS = 120_000;
+    private static final long BACKGROUND_TIMEOUT_MILLIS = 1_800_000;
 
     /** The better one first. */
-    private enum Kind {
+    enum Kind {
         AOT("aot", "-XX:AOTCacheOutput="),
         CLASS_DATA("jsa", "-XX:ArchiveClassesAtExit=");
 
@@ -58,116 +70,174 @@ public final class StartArchive {
         }
     }
 
-    private interface Recorder {
+    interface Recorder {
         void record(Kind kind, Path archive, Path scratch) throws IOException;
     }
 
-    private StartArchive() {}
+    private final Path directory;
+    private final Path libraries;
+    /** Where the scratch files of a {@link BackgroundRecording} go. */
+    private final Optional<Path> background;
 
-    /** @param note is told, in a line for people, that it takes a moment */
-    public static void recordIfMissing(Consumer<String> note) {
-        recordIfMissing(true, note);
+    StartArchive(Path directory, Path libraries, Optional<Path> background) {
+        this.directory = directory;
+        this.libraries = libraries;
+        this.background = background;
     }
 
-    /** @param ofNodes false to record only that of role hosts, which needs no cloud */
-    public static void recordIfMissing(boolean ofNodes, Consumer<String> note) {
-        String directory = System.getProperty("lazuli.archives");
+    /** Empty if the launcher has found no place for new archives. */
+    public static Optional<StartArchive> ofLauncher() {
         String home = System.getProperty("lazuli.home");
-        if (directory == null || home == null || !Files.isWritable(Path.of(directory))) {
-            return;
+        return Optional.ofNullable(System.getProperty("lazuli.archives")).map(Path::of)
+                .filter(directory -> home != null && Files.isWritable(directory))
+                .map(directory -> new StartArchive(directory, Path.of(home, "lib"), Optional.empty()));
+    }
+
+    public StartArchive inBackground(Path scratch) {
+        return new StartArchive(directory, libraries, Optional.of(scratch));
+    }
+
+    boolean isComplete() throws IOException {
+        return isCurrent(NAME) && isCurrent(ROLE_HOST_NAME);
+    }
+
+    /** The recorder's launcher does the same, but the next command may be quicker, and would record in the foreground. */
+    void announceRecorder(long pid) throws IOException {
+        if (!isCurrent("cli")) {
+            Files.writeString(directory.resolve("cli.jsa." + pid + ".recording"), "");
         }
-        Path archive = Path.of(directory, NAME);
-        Path roleHostArchive = Path.of(directory, ROLE_HOST_NAME);
-        Path libraries = Path.of(home, "lib");
+    }
+
+    Path log() {
+        return directory.resolve("background.log");
+    }
+
+    /**
+     * Waits if another process records.
+     *
+     * @param ofNodes false to record only that of role hosts, which needs no cloud
+     * @param note is told, in a line for people, that it takes a moment
+     */
+    public void recordIfMissing(boolean ofNodes, Consumer<String> note) {
         try (FileChannel lock = FileChannel.open(
-                Path.of(directory, "lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            if (lock.tryLock() == null || ((!ofNodes || isCurrent(archive, libraries)) && isCurrent(roleHostArchive, libraries))) {
+                directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            if (ofNodes ? isComplete() : isCurrent(ROLE_HOST_NAME)) {
                 return;
             }
             note.accept("lazuli: preparing fast starts for this JDK (once)");
-            deleteUnfinished(Path.of(directory));
-            if (ofNodes && !isCurrent(archive, libraries)) {
-                recordBest(archive, libraries, StartArchive::record, note);
+            acquire(lock);
+            deleteAbandoned();
+            // This one is first, because it is quick and serves the cloud that runs already.
+            recordBest(ROLE_HOST_NAME, this::recordRoleHost, note);
+            if (ofNodes) {
+                recordBest(NAME, this::recordNode, note);
             }
-            if (!isCurrent(roleHostArchive, libraries)) {
-                recordBest(roleHostArchive, libraries,
-                        (kind, file, scratch) -> recordRoleHost(kind, file, libraries, scratch), note);
-            }
-        } catch (IOException | UncheckedIOException | CliException e) {
-            note.accept("lazuli: nodes or roles will start more slowly, because fast starts could not be prepared: "
-                    + firstLine(e));
+        } catch (IOException | CliException e) {
+            note.accept(failureNote(e));
         }
+    }
+
+    private static void acquire(FileChannel lock) throws IOException {
+        long beginNanos = System.nanoTime();
+        while (lock.tryLock() == null) {
+            if (System.nanoTime() - beginNanos > LOCK_TIMEOUT.toNanos()) {
+                throw new CliException("another process has been preparing them for " + LOCK_TIMEOUT.toMinutes() + " minutes");
+            }
+            Processes.pauseLong();
+        }
+    }
+
+    static String failureNote(Exception failure) {
+        return "lazuli: nodes or roles will start more slowly, because fast starts could not be prepared: " + firstLine(failure);
     }
 
     private static String firstLine(Exception failure) {
         return String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
     }
 
-    private static void recordBest(Path base, Path libraries, Recorder recorder, Consumer<String> note) throws IOException {
-        if (Runtime.version().feature() >= FIRST_JAVA_WITH_AOT) {
+    private void recordBest(String name, Recorder recorder, Consumer<String> note) throws IOException {
+        if (isCurrent(name)) {
+            return;
+        }
+        long beginNanos = System.nanoTime();
+        for (Kind kind : Runtime.version().feature() >= FIRST_JAVA_WITH_AOT ? List.of(Kind.values()) : List.of(Kind.CLASS_DATA)) {
             try {
-                Rehearsal.run(scratch -> recorder.record(Kind.AOT, Kind.AOT.of(base), scratch));
-            } catch (UncheckedIOException | CliException e) {
+                record(name, kind, recorder);
+                return;
+            } catch (IOException | UncheckedIOException | CliException e) {
+                // The weaker archive would stay for good, while the next start can try the better one again.
+                boolean starved = background.isPresent() && System.nanoTime() - beginNanos > STARVED_AFTER.toNanos();
+                if (kind == Kind.CLASS_DATA || starved) {
+                    note.accept(failureNote(e));
+                    return;
+                }
                 note.accept("lazuli: no AOT cache was recorded, so a class data archive is tried: " + firstLine(e));
             }
-            deleteUnfinished(base.getParent());
-        }
-        if (!isCurrent(base, libraries)) {
-            Rehearsal.run(scratch -> recorder.record(Kind.CLASS_DATA, Kind.CLASS_DATA.of(base), scratch));
         }
     }
 
-    private static boolean isCurrent(Path base, Path libraries) throws IOException {
-        return isNewer(Kind.AOT.of(base), libraries) || isNewer(Kind.CLASS_DATA.of(base), libraries);
-    }
-
-    private static boolean isNewer(Path archive, Path libraries) throws IOException {
-        if (!Files.exists(archive)) {
-            return false;
-        }
-        long archivedAtMillis = Files.getLastModifiedTime(archive).toMillis();
-        try (Stream<Path> files = Files.list(libraries)) {
-            return files.allMatch(file -> file.toFile().lastModified() <= archivedAtMillis);
-        }
-    }
-
-    private static void record(Kind kind, Path archive, Path directory) throws IOException {
-        Path fresh = archive.resolveSibling(archive.getFileName() + "." + ProcessHandle.current().pid());
+    /** An archive is dropped if the libraries were replaced meanwhile: it would pass for current, and no JVM would take it. */
+    void record(String name, Kind kind, Recorder recorder) throws IOException {
+        Path archive = kind.of(directory.resolve(name));
+        Path fresh = Path.of(archive + "." + ProcessHandle.current().pid());
+        long builtAtMillis = builtAtMillis();
         try {
-            CloudDirectory cloud = new CloudDirectory(directory);
-            int offset = PortPlan.freeOffset("127.0.0.1", 1, REHEARSAL_PORT_OFFSET).orElseThrow(() -> new CliException("there are no free ports"));
-            NodeLauncher launcher = NodeLauncher.shipped(Map.of(
-                    "LAZULI_RECORD_OPTION", kind.recordOption + fresh,
-                    "LAZULI_REHEARSAL_OF", Long.toString(ProcessHandle.current().pid())));
-            LocalNode node = new CloudStarter(cloud, launcher, progress -> {})
-                    .start(OptionalInt.of(1), OptionalInt.of(offset), READY_TIMEOUT_MILLIS).nodes().getFirst();
-            use(CloudDirectory.admin(List.of(node), directory.toString()));
-            CloudStopper.Result stopped = new CloudStopper(cloud, progress -> {}).stop(STOP_TIMEOUT_MILLIS);
-            if (stopped.killed().isEmpty() && Files.exists(fresh)) {
+            Rehearsal.run(background.orElse(Path.of(System.getProperty("java.io.tmpdir"))),
+                    scratch -> recorder.record(kind, fresh, scratch));
+            if (builtAtMillis == builtAtMillis()) {
                 publish(fresh, archive);
             }
         } finally {
             Files.deleteIfExists(fresh);
+            Files.deleteIfExists(Path.of(fresh + ".config"));
         }
     }
 
-    private static void recordRoleHost(Kind kind, Path archive, Path libraries, Path scratch) throws IOException {
-        Path fresh = archive.resolveSibling(archive.getFileName() + "." + ProcessHandle.current().pid());
-        Path log = archive.resolveSibling("role-host.log");
+    private boolean isCurrent(String name) throws IOException {
+        long builtAtMillis = builtAtMillis();
+        return Stream.of(Kind.values()).map(kind -> kind.of(directory.resolve(name)).toFile())
+                .anyMatch(archive -> archive.exists() && archive.lastModified() >= builtAtMillis);
+    }
+
+    private long builtAtMillis() throws IOException {
+        try (Stream<Path> files = Files.list(libraries)) {
+            return files.mapToLong(file -> file.toFile().lastModified()).max().orElse(0);
+        }
+    }
+
+    /** The cloud is secured, because the code of a real cloud's teams may reach its ports. */
+    private void recordNode(Kind kind, Path fresh, Path scratch) {
+        CloudDirectory cloud = new CloudDirectory(scratch);
+        int offset = PortPlan.freeOffset("127.0.0.1", 1, REHEARSAL_PORT_OFFSET)
+                .orElseThrow(() -> new CliException("there are no free ports"));
+        NodeLauncher launcher = NodeLauncher.shipped(Map.of(
+                "LAZULI_RECORD_OPTION", kind.recordOption + fresh,
+                "LAZULI_NODE_OPTS", Stream.of(System.getenv().getOrDefault("LAZULI_NODE_OPTS", "").split("\\s+"))
+                        .filter(HEAP_OPTION.asMatchPredicate()).collect(Collectors.joining(" ")),
+                "LAZULI_REHEARSAL_OF", Long.toString(ProcessHandle.current().pid())));
+        long timeoutMillis = background.isPresent() ? BACKGROUND_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
+        List<LocalNode> nodes = new CloudStarter(cloud, background.isPresent() ? launcher.inThisSession() : launcher, line -> {})
+                .with(new LocalTls(Optional.of(true), Optional.empty())).with(new LocalSecurity(false))
+                .start(OptionalInt.of(1), OptionalInt.of(offset), timeoutMillis).nodes();
+        use(CloudDirectory.admin(nodes, scratch.toString()));
+        if (!new CloudStopper(cloud, line -> {}).stop(timeoutMillis).killed().isEmpty() || Files.notExists(fresh)) {
+            throw new CliException("a node that was started for it wrote no archive");
+        }
+    }
+
+    private void recordRoleHost(Kind kind, Path fresh, Path scratch) throws IOException {
+        Path log = directory.resolve("role-host.log");
         try {
             Process recorder = new ProcessBuilder(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC",
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC", "-XX:-UsePerfData",
                     "-XX:TieredStopAtLevel=1", "-cp", libraries + "/*", ROLE_HOST_RECORDER, fresh.toString(), scratch.toString(),
                     kind.extension)
                     .redirectErrorStream(true).redirectOutput(log.toFile()).start();
             if (recorder.waitFor() != 0 || Files.notExists(fresh)) {
                 throw new CliException("a role host that was started for it failed; see " + log);
             }
-            publish(fresh, archive);
         } catch (InterruptedException e) {
             throw new CliException("interrupted");
-        } finally {
-            Files.deleteIfExists(fresh);
         }
     }
 
@@ -177,11 +247,14 @@ public final class StartArchive {
         DurableFiles.moveInto(fresh, archive);
     }
 
-    /** What a recording left that was killed. */
-    private static void deleteUnfinished(Path directory) throws IOException {
-        try (DirectoryStream<Path> unfinished = Files.newDirectoryStream(directory, "{node,role-host}.{jsa,aot}.*")) {
-            for (Path file : unfinished) {
-                Files.deleteIfExists(file);
+    /** Deletes the unfinished archives of recorders that were killed. */
+    void deleteAbandoned() throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+            for (Path file : files) {
+                Matcher name = UNFINISHED.matcher(file.getFileName().toString());
+                if (name.matches() && ProcessHandle.of(Long.parseLong(name.group(1))).filter(Processes::isRunning).isEmpty()) {
+                    Files.deleteIfExists(file);
+                }
             }
         }
     }

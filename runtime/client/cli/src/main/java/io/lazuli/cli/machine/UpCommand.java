@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.access.IsolationApi;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.local.BackgroundRecording;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.CloudStarter;
 import io.lazuli.cli.local.CloudStopper;
@@ -17,7 +18,6 @@ import io.lazuli.cli.local.LocalTls;
 import io.lazuli.cli.local.NodeConf;
 import io.lazuli.cli.local.NodeLauncher;
 import io.lazuli.cli.local.Processes;
-import io.lazuli.cli.local.StartArchive;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Keyboard;
 import io.lazuli.cli.terminal.NumberOptions;
@@ -88,17 +88,13 @@ public final class UpCommand extends CloudCommand {
         if (Boolean.FALSE.equals(tls) && (secure || LocalSecurity.wasAppliedTo(cloud))) {
             throw new CliException("a secured cloud needs TLS between its nodes; leave out --no-tls");
         }
-        StartArchive.recordIfMissing(console()::note);
         CloudStarter starter = new CloudStarter(cloud, NodeLauncher.shipped(options().environment()), console()::progress)
                 .with(new LocalTls(secure ? Optional.of(true) : Optional.ofNullable(tls), Optional.ofNullable(https)));
         if (secure) {
             starter.with(prepareSecurity(cloud, starter));
         }
-        Supplier<CloudStarter.Result> start = () -> found
-                ? starter.found(optional(nodes), optional(portOffset), timeoutSeconds * 1000L)
-                : starter.start(optional(nodes), optional(portOffset), timeoutSeconds * 1000L);
+        Supplier<CloudStarter.Result> start = () -> start(cloud, starter);
         CloudStarter.Result result = foreground ? Interruption.guard(start, () -> stop(cloud)) : start.get();
-        console().clearProgress();
         List<String> warnings = new ArrayList<>(result.warnings());
         if (secure) {
             warnings.addAll(gapsLeft(cloud));
@@ -114,6 +110,15 @@ public final class UpCommand extends CloudCommand {
             printForPeople(cloud, result);
         }
         return foreground ? stayUntilInterrupted(cloud) : 0;
+    }
+
+    private CloudStarter.Result start(CloudDirectory cloud, CloudStarter starter) {
+        CloudStarter.Result result = found
+                ? starter.found(optional(nodes), optional(portOffset), timeoutSeconds * 1000L)
+                : starter.start(optional(nodes), optional(portOffset), timeoutSeconds * 1000L);
+        console().clearProgress();
+        new BackgroundRecording(cloud).startIfNeeded(console()::note);
+        return result;
     }
 
     /** Says what will stop working, asks on a terminal, and stops the cloud if its settings must change. */

@@ -18,7 +18,7 @@ class RehearsalTest {
     /** Rehearses until it is told to end. */
     public static void main(String[] arguments) throws IOException {
         try {
-            Rehearsal.run(scratch -> {
+            Rehearsal.run(Path.of(System.getProperty("java.io.tmpdir")), scratch -> {
                 Files.createFile(scratch.resolve("data"));
                 System.out.println(new ProcessBuilder("sleep", "600").start().pid() + "\n" + scratch);
                 while (true) {

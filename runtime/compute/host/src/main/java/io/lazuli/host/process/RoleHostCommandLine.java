@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -97,7 +98,7 @@ final class RoleHostCommandLine {
         if (kind == RoleKind.ENTITY) {
             command.addAll(LESS_INLINING);
         }
-        String sharing = System.getProperty(SHARING_PROPERTY);
+        String sharing = sharingOption().orElse(null);
         if (sharing != null && settings.jvmOptions().stream().noneMatch(AOT_CONFLICT.asPredicate())) {
             command.add(sharing);
             if (sharing.startsWith("-XX:AOT")) {
@@ -111,11 +112,19 @@ final class RoleHostCommandLine {
 
     /** The files that a command of {@link #of} names: the class path and the archive. */
     static List<Path> filesOf(List<String> command) {
-        Stream<String> archive = Stream.ofNullable(System.getProperty(SHARING_PROPERTY))
-                .map(option -> option.substring(option.indexOf('=') + 1));
+        Stream<String> archive = sharingOption().map(RoleHostCommandLine::archiveOf).stream();
         Stream<String> classPath = Arrays.stream(command.get(command.size() - 2).split(File.pathSeparator))
                 .map(entry -> entry.endsWith("/*") ? entry.substring(0, entry.length() - 1) : entry);
         return Stream.concat(archive, classPath).filter(path -> path.startsWith("/")).map(Path::of).toList();
+    }
+
+    /** The archive may be recorded while the node runs. */
+    private static Optional<String> sharingOption() {
+        return Optional.ofNullable(System.getProperty(SHARING_PROPERTY)).filter(option -> new File(archiveOf(option)).exists());
+    }
+
+    private static String archiveOf(String option) {
+        return option.substring(option.indexOf('=') + 1);
     }
 
     private static String classPath() {
