@@ -1,5 +1,6 @@
 package io.lazuli.node;
 
+import com.typesafe.config.ConfigFactory;
 import io.lazuli.cluster.joining.JoinTarget;
 import io.lazuli.cluster.joining.Joining;
 import io.lazuli.fleet.upgrade.NodeProcess;
@@ -8,15 +9,18 @@ import io.lazuli.kernel.NameCache;
 import io.lazuli.kernel.PeerRoutes;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.net.certificate.PrivateKeys;
 import io.lazuli.net.client.TrustFiles;
 import io.lazuli.node.launch.LaunchedProcess;
 import io.lazuli.service.NodeStartException;
+import io.lazuli.storage.store.files.RocksLibrary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -65,6 +69,11 @@ public final class Main implements Callable<Integer> {
     public static void main(String[] args) {
         NameCache.shorten();
         endWithRehearsal();
+        preload(() -> {
+            ConfigFactory.defaultReferenceUnresolved();
+            // The first key of a JVM needs tables that take long to compute.
+            PrivateKeys.generate();
+        });
         int exitCode = new CommandLine(new Main())
                 .registerConverter(JoinTarget.class, JoinTarget::parse)
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
@@ -73,6 +82,11 @@ public final class Main implements Callable<Integer> {
                 })
                 .execute(args);
         System.exit(exitCode);
+    }
+
+    /** Does on another core what the start needs later. The start repeats a step that has failed, and reports that. */
+    private static CompletableFuture<Void> preload(Runnable step) {
+        return CompletableFuture.runAsync(step, Thread.ofPlatform().name("preload").daemon()::start).exceptionally(failure -> null);
     }
 
     /** A throw-away node must not hold its ports after the command that started it was killed. */
@@ -86,11 +100,15 @@ public final class Main implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        CompletableFuture<Void> library = CompletableFuture.completedFuture(null);
         try {
             runSelectedVersion();
             node = newRunner();
             System.setProperty("lazuli.log.dir", node.dataDirectory().resolve("log").toString());
             System.setProperty("lazuli.log.format", new SettingsReader(node.config()).oneOf("lazuli.log.format", "text", "json"));
+            if (node.isStorage()) {
+                library = preload(RocksLibrary::load);
+            }
             node.trustFiles().ifPresent(TrustFiles::useInThisProcess);
             Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "node-end"));
             node.run();
@@ -101,6 +119,8 @@ public final class Main implements Callable<Integer> {
             return 1;
         } finally {
             ended = true;
+            // An exit amid the unpacking would leave its file.
+            library.join();
         }
     }
 

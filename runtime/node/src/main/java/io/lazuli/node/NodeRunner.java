@@ -169,6 +169,10 @@ public final class NodeRunner {
         beginEnd(Node::leave);
     }
 
+    boolean isStorage() {
+        return settings.isStorage();
+    }
+
     boolean isDevelopment() {
         return settings.development();
     }

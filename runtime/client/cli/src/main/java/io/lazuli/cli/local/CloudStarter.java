@@ -5,6 +5,7 @@ import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.net.certificate.PrivateKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,6 +118,10 @@ public final class CloudStarter {
     /** @param succeeds whether a new cloud takes the place of a former one */
     private Result startLocked(OptionalInt nodes, OptionalInt portOffset, boolean succeeds, long timeoutMillis) {
         long begin = System.nanoTime();
+        if (!cloud.certificates().exists()) {
+            // The first key of a JVM needs tables that take long to compute.
+            Thread.ofPlatform().daemon().start(PrivateKeys::generate);
+        }
         List<String> warnings = new ArrayList<>(LostConf.restore(cloud, portOffset));
         tls.requireForNetworks(cloud.nodes(), count(cloud.nodes(), nodes));
         tls.configure(cloud, cloud.nodes(), succeeds);
@@ -133,15 +138,19 @@ public final class CloudStarter {
         Map<LocalNode, Started> started = new LinkedHashMap<>();
         Set<String> added = new HashSet<>(all.stream().map(LocalNode::id).toList());
         existing.forEach(node -> added.remove(node.id()));
-        boolean running = existing.stream().anyMatch(node -> node.process().isPresent() && mayBeMember(node));
+        boolean running = all.stream().anyMatch(node -> !missing.contains(node) && mayBeMember(node));
         try {
             // First whoever forms the cluster: should this be interrupted, the others have somebody to join.
-            startFormer(all, added, started);
+            if (!running) {
+                startFormer(all, missing, added, started);
+            }
             Set<LocalNode> serving = new HashSet<>();
             for (LocalNode node : missing) {
                 if (!started.containsKey(node)) {
-                    awaitFewBeginning(started, serving, running(all).size(), existing.isEmpty() || running);
-                    started.put(node, startNode(node, joinArguments(node, existing.isEmpty() ? running(all) : all), false));
+                    // Who asks a node that does not run yet goes on trying to connect, which in a large cloud is much work.
+                    List<LocalNode> begun = all.stream().filter(one -> !missing.contains(one) || started.containsKey(one)).toList();
+                    awaitFewBeginning(started, serving, begun.size(), existing.isEmpty() || running);
+                    started.put(node, startNode(node, joinArguments(node, existing.isEmpty() ? begun : all), false));
                 }
             }
             warnings.addAll(awaitUp(all, added, started, timeoutMillis));
@@ -180,20 +189,21 @@ public final class CloudStarter {
     }
 
     /**
-     * Starts the node that forms the cluster, unless a node that runs may be a member of one. One that runs and only waits is started again for
-     * it. Who has ended in this start is not tried again, but its data count: nobody founds a cloud beside them.
+     * Starts the node that forms the cluster, when no node may be a member of one. One that runs and only waits is started again
+     * for it. Who has ended in this start is not tried again, but its data count: nobody founds a cloud beside them.
+     *
+     * @param missing those that do not run; to find that out, all processes of the machine are read
      */
-    private void startFormer(List<LocalNode> all, Set<String> added, Map<LocalNode, Started> started) {
-        if (all.stream().anyMatch(node -> node.process().isPresent() && mayBeMember(node))) {
-            return;
-        }
-        Founding.former(candidates(all, added, started)).ifPresent(former -> {
+    private void startFormer(List<LocalNode> all, List<LocalNode> missing, Set<String> added, Map<LocalNode, Started> started) {
+        Founding.former(candidates(all, missing, added, started)).ifPresent(former -> {
             LocalNode node = all.stream().filter(one -> one.id().equals(former.id())).findFirst().orElseThrow();
             boolean told = started.containsKey(node) && started.get(node).forms();
             if (told && node.process().isPresent()) {
                 return; // it waits for the store's leader, which may form the cluster, too
             }
-            node.process().ifPresent(CloudStarter::end);
+            if (!missing.contains(node)) {
+                node.process().ifPresent(CloudStarter::end);
+            }
             started.put(node, startNode(node, List.of(former.argument()), true));
         });
     }
@@ -205,11 +215,12 @@ public final class CloudStarter {
     }
 
     /** Those that do not run first, and what is added last. */
-    private static List<Founding.Candidate> candidates(List<LocalNode> all, Set<String> added, Map<LocalNode, Started> started) {
+    private static List<Founding.Candidate> candidates(
+            List<LocalNode> all, List<LocalNode> missing, Set<String> added, Map<LocalNode, Started> started) {
         Set<String> here = new HashSet<>(all.stream().map(node -> node.conf().clusterAddress()).toList());
         return all.stream()
                 .sorted(Comparator.<LocalNode, Boolean>comparing(node -> added.contains(node.id()))
-                        .thenComparing(node -> node.process().isPresent()))
+                        .thenComparing(node -> !missing.contains(node)))
                 .map(node -> {
                     boolean hasEnded = started.containsKey(node) && !Processes.isRunning(started.get(node).process());
                     Founding.Data data = hasEnded && node.data() == Founding.Data.KEPT ? Founding.Data.MISSING : node.data();
@@ -277,11 +288,6 @@ public final class CloudStarter {
         return PortPlan.offset(CloudDirectory.number(first.directory()), first.conf().ports());
     }
 
-    /** Who asks a node that does not run yet goes on trying to connect to it, which in a large cloud is much work. */
-    private static List<LocalNode> running(List<LocalNode> all) {
-        return all.stream().filter(node -> node.process().isPresent()).toList();
-    }
-
     private static List<String> joinArguments(LocalNode node, List<LocalNode> all) {
         List<String> arguments = new ArrayList<>();
         for (LocalNode other : all) {
@@ -347,9 +353,10 @@ public final class CloudStarter {
                 servesSince = now;
             }
             boolean ended = states.values().stream().anyMatch(node -> node.state() == StartProgress.State.ENDED);
-            if (ended && added.isEmpty() && states.values().stream().noneMatch(StartProgress.NodeState::serves)) {
+            if (ended && added.isEmpty() && states.values().stream().noneMatch(StartProgress.NodeState::serves)
+                    && nodes.stream().noneMatch(node -> node.process().isPresent() && mayBeMember(node))) {
                 // It may have been the one that was to form the cluster: another one does it then.
-                startFormer(nodes, added, started);
+                startFormer(nodes, nodes.stream().filter(node -> node.process().isEmpty()).toList(), added, started);
             }
             switch (StartProgress.judge(states, added, (now - servesSince) / 1_000_000, (now - begin) / 1_000_000, timeoutMillis)) {
                 case StartProgress.Up up -> {
@@ -367,6 +374,10 @@ public final class CloudStarter {
     private StartProgress.NodeState state(LocalNode node, Started started) {
         if (started != null && !Processes.isRunning(started.process())) {
             return new StartProgress.NodeState(StartProgress.State.ENDED, endedTooSoon(node, started.logOffset()));
+        }
+        // The first request loads the client while the node starts. Further failed ones would take processor time from the node.
+        if (clients.containsKey(node.id()) && PortCheck.refusesConnections(node.conf().adminEndpoint())) {
+            return new StartProgress.NodeState(StartProgress.State.WAITS, BEGINS);
         }
         try {
             AdminClient client = clients.computeIfAbsent(node.id(), id -> CloudDirectory.admin(List.of(node), cloud.root().toString()));

@@ -1,6 +1,12 @@
 package io.lazuli.cli.local;
 
 import io.lazuli.cli.terminal.CliException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +21,20 @@ final class PortCheck {
 
     private static final long PORT_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long PORT_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final int CONNECT_TIMEOUT_MILLIS = 500;
 
     private PortCheck() {}
+
+    /** False also if that cannot be told. */
+    static boolean refusesConnections(String url) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            URI address = URI.create(url);
+            socket.connect(new InetSocketAddress(address.getHost(), address.getPort()), CONNECT_TIMEOUT_MILLIS);
+            return false;
+        } catch (IOException | IllegalArgumentException e) {
+            return e instanceof ConnectException;
+        }
+    }
 
     /**
      * @param sharedPort 0 if there is none; only nodes of this cloud may listen on it

@@ -12,7 +12,6 @@ import java.util.concurrent.locks.LockSupport;
 public final class Processes {
 
     private static final long POLL_NANOS = 50_000_000;
-    private static final int FEW_NODES = 3;
     private static final int POLLS_IN_LONG_PAUSE = 10;
 
     private Processes() {}
@@ -50,12 +49,12 @@ public final class Processes {
 
     /** The same between looks that go on for hours, each of which may read all processes of the machine. */
     public static void pauseLong() {
-        pause(FEW_NODES + POLLS_IN_LONG_PAUSE);
+        pause(POLLS_IN_LONG_PAUSE);
     }
 
     /** The same between two looks at many nodes: each question costs all of them a little. */
     static void pause(int nodes) {
-        LockSupport.parkNanos(Math.max(1, nodes - FEW_NODES) * POLL_NANOS);
+        LockSupport.parkNanos(Math.max(1, nodes) * POLL_NANOS);
         if (Thread.currentThread().isInterrupted()) {
             throw new CliException("interrupted");
         }

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -16,7 +15,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RocksLibrary {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RocksLibrary.class);
     /** With this variable RocksDB unpacks the library into that directory, under one name for all starts. */
     private static final String DIRECTORY_VARIABLE = "ROCKSDB_SHAREDLIB_DIR";
 
@@ -55,7 +53,8 @@ public final class RocksLibrary {
         try {
             DurableFiles.deleteTree(directory);
         } catch (IOException e) {
-            LOG.info("{} cannot be deleted: {}", directory, e.toString());
+            // Not a constant: the library is loaded while another thread opens the log.
+            LoggerFactory.getLogger(RocksLibrary.class).info("{} cannot be deleted: {}", directory, e.toString());
         }
     }
 }
