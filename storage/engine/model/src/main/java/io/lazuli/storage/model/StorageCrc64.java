@@ -2,12 +2,15 @@ package io.lazuli.storage.model;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.LongBuffer;
+import java.util.Arrays;
 
 /**
  * The checksum of {@code x-ms-content-crc64}: reflected polynomial 0x9A6C9329AC4BC9B5, begun with and at last exclusive-ored with all
- * ones (known as CRC-64/NVME). Takes eight bytes at a time by eight tables, and of what is long three stretches at the same time, whose
- * registers are put together afterwards: what a register becomes by zeros is linear, so eight more tables say what it becomes by as many as
- * a stretch has bytes. Not for several threads at once.
+ * ones (known as CRC-64/NVME). Takes eight bytes at a time by eight tables. Not for several threads at once.
+ *
+ * <p>Long input is first divided by a multiple of the polynomial that has few terms, and only the remainder goes through the
+ * tables. That needs nothing but exclusive-ors of whole words (Russell, "Chorba: A novel CRC32 implementation", 2024).
  *
  * <p>In headers it is the Base64 of {@link #bytes}: the lowest byte first.
  */
@@ -16,9 +19,12 @@ public final class StorageCrc64 {
     public static final int BYTES = Long.BYTES;
 
     private static final long POLYNOMIAL = 0x9A6C9329AC4BC9B5L;
-    private static final int STRETCH_BYTES = 4 << 10;
     private static final long[][] TABLES = tables();
-    private static final long[][] BEHIND_STRETCH = behindStretch();
+    /** The degree of the multiple in {@link #carried}. */
+    private static final int REMAINDER_WORDS = 820;
+    private static final int MIN_DIVIDED_WORDS = 3 * REMAINDER_WORDS;
+    /** A block and the words before it fit into the processor's first cache. */
+    private static final int BLOCK_WORDS = 2048;
 
     private long register = -1;
 
@@ -29,15 +35,9 @@ public final class StorageCrc64 {
         long crc = register;
         int at = bytes.position();
         int end = bytes.limit();
-        for (; end - at >= 3 * STRETCH_BYTES; at += 3 * STRETCH_BYTES) {
-            long second = 0;
-            long third = 0;
-            for (int i = at; i < at + STRETCH_BYTES; i += Long.BYTES) {
-                crc = word(crc ^ bytes.getLong(i));
-                second = word(second ^ bytes.getLong(i + STRETCH_BYTES));
-                third = word(third ^ bytes.getLong(i + 2 * STRETCH_BYTES));
-            }
-            crc = behindStretch(behindStretch(crc) ^ second) ^ third;
+        if ((end - at) / Long.BYTES >= MIN_DIVIDED_WORDS) {
+            crc = byDivision(crc, bytes.asLongBuffer());
+            at = end - (end - at) % Long.BYTES;
         }
         for (int last = end - Long.BYTES; at <= last; at += Long.BYTES) {
             crc = word(crc ^ bytes.getLong(at));
@@ -76,28 +76,38 @@ public final class StorageCrc64 {
                 ^ TABLES[0][(int) (word >>> 56)];
     }
 
-    private static long behindStretch(long register) {
-        long behind = 0;
-        for (int i = 0; i < Long.BYTES; i++) {
-            behind ^= BEHIND_STRETCH[i][(int) (register >>> 8 * i) & 0xFF];
+    /** The register after all these words. The window begins with the last words of the quotient so far. */
+    private static long byDivision(long register, LongBuffer words) {
+        long[] window = new long[REMAINDER_WORDS + BLOCK_WORDS];
+        // This place is carried into the first word and into no other.
+        window[0] = register;
+        while (words.remaining() > REMAINDER_WORDS) {
+            int count = Math.min(BLOCK_WORDS, words.remaining() - REMAINDER_WORDS);
+            words.get(window, REMAINDER_WORDS, count);
+            divide(window, REMAINDER_WORDS + count);
+            System.arraycopy(window, count, window, 0, REMAINDER_WORDS);
         }
-        return behind;
+        Arrays.fill(window, REMAINDER_WORDS, 2 * REMAINDER_WORDS, 0);
+        long crc = 0;
+        for (int at = REMAINDER_WORDS; at < 2 * REMAINDER_WORDS; at++) {
+            crc = word(crc ^ words.get() ^ carried(window, at));
+        }
+        return crc;
     }
 
-    private static long[][] behindStretch() {
-        long[][] tables = new long[Long.BYTES][256];
-        for (int i = 0; i < Long.BYTES; i++) {
-            for (int bit = 0; bit < 8; bit++) {
-                long behind = 1L << 8 * i + bit;
-                for (int zeros = 0; zeros < STRETCH_BYTES; zeros += Long.BYTES) {
-                    behind = word(behind);
-                }
-                for (int lower = 0; lower < 1 << bit; lower++) {
-                    tables[i][1 << bit | lower] = behind ^ tables[i][lower];
-                }
-            }
+    private static void divide(long[] window, int end) {
+        for (int at = REMAINDER_WORDS; at < end; at++) {
+            window[at] ^= carried(window, at);
         }
-        return tables;
+    }
+
+    /**
+     * What earlier words of the quotient add at this place. The polynomial divides x^820 plus x^(820 - d) for these distances d.
+     * Squaring that six times makes words of the bits.
+     */
+    private static long carried(long[] window, int at) {
+        return window[at - 109] ^ window[at - 437] ^ window[at - 509] ^ window[at - 546] ^ window[at - 580]
+                ^ window[at - 746] ^ window[at - 763] ^ window[at - 790] ^ window[at - REMAINDER_WORDS];
     }
 
     private static long[][] tables() {

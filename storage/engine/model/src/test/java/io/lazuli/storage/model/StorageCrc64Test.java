@@ -35,6 +35,25 @@ class StorageCrc64Test {
     }
 
     @Test
+    void longPartsOfAnyLengthAndAlignmentGiveTheSameAsSingleBytes() {
+        long seed = TestSeed.get();
+        Random random = new Random(seed);
+        byte[] whole = new byte[2 << 20];
+        random.nextBytes(whole);
+        ByteBuffer direct = ByteBuffer.allocateDirect(whole.length).put(whole).flip();
+        ByteBuffer single = ByteBuffer.wrap(whole);
+        StorageCrc64 ofParts = new StorageCrc64();
+        StorageCrc64 ofBytes = new StorageCrc64();
+        while (direct.position() < whole.length) {
+            ofParts.update(direct.limit(Math.min(whole.length, direct.position() + random.nextInt(70_000))));
+            while (single.position() < direct.position()) {
+                ofBytes.update(single.limit(single.position() + 1));
+            }
+            assertEquals(ofBytes.value(), ofParts.value(), "seed " + seed);
+        }
+    }
+
+    @Test
     void headersBeginWithTheLowestByte() {
         assertArrayEquals(new byte[] {8, 7, 6, 5, 4, 3, 2, 1}, StorageCrc64.bytes(0x0102030405060708L));
     }
