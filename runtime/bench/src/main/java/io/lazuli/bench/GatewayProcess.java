@@ -25,10 +25,11 @@ final class GatewayProcess {
 
     static final String LOOPBACK = "127.0.0.1";
 
-    /** As {@code runtime/bin/lazuli} starts a node. */
+    /** As {@code lazuli up} starts a node on a small machine. */
     private static final List<String> NODE_OPTIONS = List.of(
             "-XX:+UseSerialGC", "-Xms160m", "-Xmn96m", "-Xmx512m", "-XX:+ExitOnOutOfMemoryError", "-XX:+PerfDisableSharedMem",
             "-XX:MaxInlineLevel=6", "-XX:FreqInlineSize=120", "-XX:InlineSmallCode=1000",
+            "-Dio.netty.allocator.lowMemory=false",
             "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED");
 
     private GatewayProcess() {}

@@ -35,11 +35,7 @@ record Rounds(Duration warmUp, int count, Duration time) {
 
     /** By name, the round with the median rate. A request that fails in a measurement fails the benchmark. */
     Map<String, ClosedLoop.Result> medians(Map<String, Load> loads) throws IOException, InterruptedException {
-        for (int pass = 0; pass < WARM_UP_PASSES; pass++) {
-            for (Map.Entry<String, Load> load : loads.entrySet()) {
-                run(load, warmUp.dividedBy((long) WARM_UP_PASSES * loads.size()), "warm-up");
-            }
-        }
+        warm(loads);
         Map<String, List<ClosedLoop.Result>> results = new LinkedHashMap<>();
         for (int round = 1; round <= count; round++) {
             for (Map.Entry<String, Load> load : loads.entrySet()) {
@@ -54,6 +50,14 @@ record Rounds(Duration warmUp, int count, Duration time) {
         results.forEach((name, all) -> medians.put(
                 name, all.stream().sorted(Comparator.comparing(ClosedLoop.Result::perSecond)).toList().get(count / 2)));
         return medians;
+    }
+
+    void warm(Map<String, Load> loads) throws IOException, InterruptedException {
+        for (int pass = 0; pass < WARM_UP_PASSES; pass++) {
+            for (Map.Entry<String, Load> load : loads.entrySet()) {
+                run(load, warmUp.dividedBy((long) WARM_UP_PASSES * loads.size()), "warm-up");
+            }
+        }
     }
 
     ClosedLoop.Result median(String name, Load load) throws IOException, InterruptedException {

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -33,7 +32,6 @@ public final class SpeedBenchmark implements Callable<Integer> {
     private static final String QUEUE_PUTS = "queue puts";
     private static final String ASKER = "roles.cart.instances = %d%nroles.asker { kind = web, class = %s }%n";
     /** Blobs fill the disk quickly, and little Java code moves them. */
-    private static final Duration BLOB_WARM_UP = Duration.ofSeconds(9);
     private static final double SECOND_MILLIS = 1e3;
     private static final int STARTS_PER_ROUND = 5;
 
@@ -333,37 +331,14 @@ public final class SpeedBenchmark implements Callable<Integer> {
         Map<String, Rounds.Load> loads = new LinkedHashMap<>();
         loads.put("blobs", closedLoop(puts, cloud.endpoints(Workload.Service.BLOB)));
         if (azurite.isPresent()) {
-            int port = Servers.freePort();
-            servers.start("azurite", port, List.of(azurite.get().toAbsolutePath().toString(), "--disableTelemetry", "--silent",
-                    "--blobHost", GatewayProcess.LOOPBACK, "--blobPort", "" + port, "--location", "azurite-" + cloud.nodes()));
-            URI endpoint = URI.create("http://" + GatewayProcess.LOOPBACK + ":" + port + "/devstoreaccount1");
-            Workload.BLOB_WRITE.prepare(endpoint);
+            URI endpoint = BlobPuts.startAzurite(azurite.get(), servers, "azurite-" + cloud.nodes());
             loads.put("Azurite", closedLoop(puts, List.of(endpoint)));
         }
-        Map<String, ClosedLoop.Result> results = rounds.withWarmUp(BLOB_WARM_UP.multipliedBy(loads.size())).medians(loads);
+        Map<String, ClosedLoop.Result> results =
+                rounds.withWarmUp(BlobPuts.WARM_UP.multipliedBy(loads.size())).medians(loads);
         table.rate("blob puts of 1 MiB", cloud.nodes(), results.get("blobs"),
                 azurite.isPresent() ? SpeedTable.ratio(results.get("blobs"), results.get("Azurite"), "Azurite") : "");
         servers.close();
-    }
-
-    /** Each client overwrites a blob of its own, so that it makes its request only once. */
-    private static final class BlobPuts implements ClosedLoop.Requests {
-
-        private byte[] request;
-
-        @Override
-        public byte[] next(HttpConnection connection, String path) {
-            if (request == null) {
-                request = connection.request("PUT", path + "/bench/" + UUID.randomUUID() + Workload.SAS,
-                        "x-ms-blob-type: BlockBlob\r\n", "b".repeat(1 << 20));
-            }
-            return request;
-        }
-
-        @Override
-        public ClosedLoop.Requests ofOneClient() {
-            return new BlobPuts();
-        }
     }
 
     private Rounds.Load closedLoop(ClosedLoop.Requests requests, List<URI> endpoints) {

@@ -56,9 +56,9 @@ final class Waits {
 
             case SYNC -> List::of;
 
-            case REQUESTS -> List::of;
+            case REQUESTS -> new RequestsWait(side);
 
-            case BLOBS -> List::of;
+            case BLOBS -> new BlobsWait(side);
 
             case ENTITIES -> List::of;
 
