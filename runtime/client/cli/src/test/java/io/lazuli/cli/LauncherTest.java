@@ -170,6 +170,33 @@ class LauncherTest {
     }
 
     @Test
+    void onlyACloudOfUpOnASmallMachineInlinesLessUnlessItsOwnerChooses() throws Exception {
+        String less = "FreqInlineSize";
+        assertTrue(nodeLine(2, true, "# -XX:MaxInlineLevel=15").contains(less));
+        assertFalse(nodeLine(2, true, "-XX:MaxInlineLevel=15").contains(less));
+        assertFalse(nodeLine(2, false, "").contains(less));
+        assertFalse(nodeLine(16, true, "").contains(less));
+    }
+
+    @Test
+    void largeBuffersArePooledOnlyWhereTheDefaultMemorySuffices() throws Exception {
+        String pooled = "lowMemory=false";
+        assertTrue(nodeLine(2, false, "# -Xmx2g").contains(pooled));
+        assertFalse(nodeLine(2, false, "-Xmx256m").contains(pooled));
+        assertFalse(nodeLine(16, false, "").contains(pooled));
+    }
+
+    private String nodeLine(int cores, boolean ofUp, String ownersOptions) throws Exception {
+        Path jdk = jdk("asked", "25");
+        assertTrue(Files.writeString(jdk.resolve("bin/nproc"), "#!/bin/sh\necho " + cores).toFile().setExecutable(true));
+        Files.writeString(root.resolve("jvm.options"), ownersOptions);
+        Run run = run(launcher, Map.of("LAZULI_JAVA_HOME", jdk.toString(), "LAZULI_SHARED_GATEWAY_PORT", ofUp ? "0" : "",
+                "PATH", jdk.resolve("bin") + ":" + System.getenv("PATH")), "node", "--config=" + root.resolve("node.conf"));
+        assertTrue(run.output().contains("[io.lazuli.node.Main]"), run.output());
+        return run.output();
+    }
+
+    @Test
     void anOwnersCollectorReplacesOurs() throws Exception {
         Path jdk = jdk("asked", "25");
         assertTrue(run(launcher, Map.of("LAZULI_JAVA_HOME", jdk.toString()), "node").output().contains("[-XX:+UseSerialGC]"));

@@ -64,6 +64,7 @@ public final class NodeLauncher {
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(node.consoleLog().toFile()));
             builder.environment().putAll(environment);
+            // The launcher also tells by this variable that the node belongs to a cloud of up.
             builder.environment().put("LAZULI_SHARED_GATEWAY_PORT", Integer.toString(node.conf().sharedGatewayPort()));
             return builder.start().toHandle();
         } catch (IOException e) {
