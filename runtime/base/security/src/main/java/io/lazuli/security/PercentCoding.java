@@ -48,6 +48,11 @@ public final class PercentCoding {
                 i += Character.charCount(codePoint);
             }
         }
+        String lenient = new String(bytes, 0, length, StandardCharsets.UTF_8);
+        // Only a replacement character can hide malformed bytes, and the strict decoder is slow.
+        if (lenient.indexOf('\uFFFD') < 0) {
+            return lenient;
+        }
         try {
             return StandardCharsets.UTF_8.newDecoder()
                     .onMalformedInput(CodingErrorAction.REPORT)

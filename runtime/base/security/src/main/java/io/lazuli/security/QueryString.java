@@ -24,15 +24,33 @@ public final class QueryString {
 
     private final List<Parameter> parameters;
     private final QueryString literal;
+    /** The {@link #bitOf} of each name. Most lookups are for a name that is absent, and end here. */
+    private final long nameBits;
 
     private QueryString(List<Parameter> parameters) {
         this.parameters = parameters;
         this.literal = this;
+        this.nameBits = bitsOf(parameters);
     }
 
     private QueryString(List<Parameter> parameters, QueryString literal) {
         this.parameters = parameters;
         this.literal = literal;
+        this.nameBits = literal.nameBits;
+    }
+
+    private static long bitsOf(List<Parameter> parameters) {
+        long bits = 0;
+        for (Parameter parameter : parameters) {
+            bits |= bitOf(parameter.name);
+        }
+        return bits;
+    }
+
+    /** One bit by length and last letter, whatever its case. Other alphabets have other rules of case, and get all bits. */
+    private static long bitOf(String name) {
+        char last = name.isEmpty() ? 0 : name.charAt(name.length() - 1);
+        return last < 0x80 ? 1L << Character.toLowerCase(last) + 26 * name.length() : -1;
     }
 
     public static QueryString empty() {
@@ -101,7 +119,11 @@ public final class QueryString {
 
     /** The first value of that name, or null. */
     public String first(String name) {
-        for (Parameter parameter : parameters) {
+        if ((nameBits & bitOf(name)) == 0) {
+            return null;
+        }
+        for (int i = 0; i < parameters.size(); i++) {
+            Parameter parameter = parameters.get(i);
             if (parameter.name.equalsIgnoreCase(name)) {
                 return parameter.value;
             }

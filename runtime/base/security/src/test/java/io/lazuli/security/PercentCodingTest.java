@@ -13,7 +13,8 @@ class PercentCodingTest {
 
     @ParameterizedTest
     @CsvSource(ignoreLeadingAndTrailingWhitespace = false, value = {
-        "abc,abc", "a%20b,a b", "a+b,a+b", "%2525,%25", "%C3%A9,é", "%F0%9F%98%80,😀", "é%20,é ", "a%2Fb,a/b", "%41%42,AB"})
+        "abc,abc", "a%20b,a b", "a+b,a+b", "%2525,%25", "%C3%A9,é", "%F0%9F%98%80,😀", "é%20,é ", "a%2Fb,a/b", "%41%42,AB",
+        "%EF%BF%BD,\uFFFD"})
     void decodes(String raw, String expected) {
         assertEquals(expected, PercentCoding.decode(raw));
     }
@@ -39,6 +40,13 @@ class PercentCodingTest {
         assertNull(query.first("d"));
         assertEquals(5, query.parameters().size());
         assertEquals("%3D=x", query.parameters().get(1).rawValue());
+    }
+
+    @Test
+    void namesOfAnyAlphabetAreFoundInEitherCase() {
+        assertEquals("1", QueryString.parse("s%C5%BF=1").first("SS"));
+        assertEquals("1", QueryString.parse("%C3%89=1").first("é"));
+        assertEquals("1", QueryString.parse("=1").first(""));
     }
 
     @Test

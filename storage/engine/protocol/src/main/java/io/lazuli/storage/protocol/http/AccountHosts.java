@@ -23,6 +23,8 @@ final class AccountHosts implements RequestTarget.Hosts {
     private final StorageService service;
     private final Map<String, HostAccount> customDomains;
     private final Predicate<String> isAccount;
+    /** Spares the pattern for the host that clients with the account in the path send each time. */
+    private volatile String lastUnmatchedName;
 
     /** @param isAccount throws {@code KeysUnknownException} while that is not known */
     AccountHosts(StorageService service, Map<String, HostAccount> customDomains, Predicate<String> isAccount) {
@@ -42,8 +44,12 @@ final class AccountHosts implements RequestTarget.Hosts {
         if (custom != null) {
             return custom.website() && service != StorageService.BLOB ? null : custom;
         }
+        if (name.equals(lastUnmatchedName)) {
+            return null;
+        }
         Matcher host = HOST.matcher(name);
         if (!host.matches()) {
+            lastUnmatchedName = name;
             return null;
         }
         boolean website = host.group(2) == null;

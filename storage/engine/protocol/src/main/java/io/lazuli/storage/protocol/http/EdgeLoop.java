@@ -84,6 +84,8 @@ final class EdgeLoop extends VerticleBase {
                 .setTcpNoDelay(true)
                 .setReusePort(settings.entrance().shared())
                 .setHttp2ClearTextEnabled(false)
+                .setPerFrameWebSocketCompressionSupported(false)
+                .setPerMessageWebSocketCompressionSupported(false)
                 .setHandle100ContinueAutomatically(false);
         return Listeners.http(vertx, new HostPort(host, port), options, acceptor, new Listeners.HttpHandlers() {
             @Override
@@ -100,6 +102,7 @@ final class EdgeLoop extends VerticleBase {
 
             @Override
             public void connected(HttpConnection connection) {
+                DirectParts.install(connection);
                 connections.put(connection, new ClientConnection(connection, inNanos(settings.headTimeoutMillis())));
                 connection.closeHandler(closed -> connections.remove(connection));
             }

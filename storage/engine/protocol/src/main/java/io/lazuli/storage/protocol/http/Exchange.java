@@ -519,7 +519,7 @@ final class Exchange {
         if (begun) {
             begun = false;
             loop.ended(http.connection());
-            facts.report(requestId, request, http);
+            facts.report(requestId, request, http, http.bytesRead() + (incoming == null ? 0 : incoming.directBytes()));
         }
         body.drop();
         room.giveAll();

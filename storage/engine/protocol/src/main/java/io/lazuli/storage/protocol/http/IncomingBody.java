@@ -2,9 +2,10 @@ package io.lazuli.storage.protocol.http;
 
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.buffer.BufferInternal;
+import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,7 +21,7 @@ import java.util.concurrent.CompletionStage;
  *   └── fail ────────┴────────────▶ ENDED ◀───────────┘ fail: client gone or too slow, too many bytes, sink failed, answered already
  * </pre>
  */
-final class IncomingBody implements BodyStream {
+final class IncomingBody implements BodyStream, DirectParts.Reader {
 
     private enum State { NEW, FLOWING, HELD, ENDED }
 
@@ -37,6 +38,7 @@ final class IncomingBody implements BodyStream {
     private State state = State.NEW;
     private PartSink sink;
     private long receivedBytes;
+    private long directBytes;
     private long progressBytes;
     private long slowBytes;
     private long slowSinceNanos;
@@ -85,18 +87,35 @@ final class IncomingBody implements BodyStream {
         if (framing.isAwaitingContinue()) {
             http.response().writeContinue();
         }
-        http.handler(this::received);
+        http.handler(part -> received(((BufferInternal) part).getByteBuf().nioBuffer()));
+        DirectParts.offer(http, this);
         http.endHandler(ended -> end());
         times.awaitClient();
         ClientConnection.letFlow(http);
     }
 
-    private void received(Buffer part) {
+    @Override
+    public boolean isReadyAfter(long earlierBytes) {
+        return state == State.FLOWING && receivedBytes == earlierBytes;
+    }
+
+    @Override
+    public void take(ByteBuffer part) {
+        directBytes += part.remaining();
+        ((ContextInternal) context).dispatch(part, this::received);
+    }
+
+    /** The bytes that Vert.x has not seen, and so has not counted. */
+    long directBytes() {
+        return directBytes;
+    }
+
+    private void received(ByteBuffer part) {
         if (state == State.ENDED) {
             return;
         }
-        receivedBytes += part.length();
-        times.moved(part.length());
+        receivedBytes += part.remaining();
+        times.moved(part.remaining());
         if (receivedBytes > maxBytes) {
             exchange.bodyIsTooLarge();
             return;
@@ -111,7 +130,7 @@ final class IncomingBody implements BodyStream {
         }
         CompletionStage<Void> taken;
         try {
-            taken = sink.write(((BufferInternal) part).getByteBuf().nioBuffer());
+            taken = sink.write(part);
         } catch (RuntimeException failure) {
             fail(failure);
             return;

@@ -47,12 +47,12 @@ final class RequestFacts {
     }
 
     /** Tells the listeners. The head is null if it was not read. */
-    void report(String requestId, ServiceRequest head, HttpServerRequest http) {
+    void report(String requestId, ServiceRequest head, HttpServerRequest http, long bodyBytes) {
         left(Exchange.State.ANSWERED);
         FinishedRequest finished = new FinishedRequest(
                 requestId, loop.protocol().service(), head == null ? FinishedRequest.UNKNOWN_OPERATION : head.operation(),
                 head != null && head.isWrite(), head == null ? Credentials.UNVERIFIED : head.credentials(), status, delivered,
-                http.bytesRead(), http.response().bytesWritten(),
+                bodyBytes, http.response().bytesWritten(),
                 new FinishedRequest.Times(receiveNanos, pollNanos, queuedNanos, serviceNanos, sendNanos), head, http);
         for (RequestListener listener : loop.listeners()) {
             try {

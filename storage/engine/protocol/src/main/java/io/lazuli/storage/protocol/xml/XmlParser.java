@@ -180,13 +180,12 @@ public final class XmlParser {
         int plainStart = at;
         ByteArrayOutputStream composed = null;
         while (true) {
+            at = endOfPlainText(in, at);
             if (at >= in.length) {
                 throw fail("an element is cut off");
             }
             byte b = in[at];
-            if (b != '<' && b != '&' && b != '\r' && b != ']') {
-                at++;
-            } else if (b == ']') {
+            if (b == ']') {
                 if (looksAt(CDATA_END)) {
                     throw fail("']]>' within text");
                 }
@@ -209,6 +208,16 @@ public final class XmlParser {
                 plainStart = at;
             }
         }
+    }
+
+    private static int endOfPlainText(byte[] bytes, int from) {
+        for (int i = from; i < bytes.length; i++) {
+            byte b = bytes[i];
+            if (b == '<' || b == '&' || b == '\r' || b == ']') {
+                return i;
+            }
+        }
+        return bytes.length;
     }
 
     private void special(XmlElement element, int depth, byte b, ByteArrayOutputStream text) throws XmlException {

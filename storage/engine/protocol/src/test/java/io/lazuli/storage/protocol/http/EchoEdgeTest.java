@@ -48,6 +48,7 @@ abstract class EchoEdgeTest {
     final BlockingQueue<CompletableFuture<Void>> events = new LinkedBlockingQueue<>();
     final AtomicInteger patientRuns = new AtomicInteger();
     final Set<String> loopThreads = ConcurrentHashMap.newKeySet();
+    final BlockingQueue<Long> reportedBodyBytes = new LinkedBlockingQueue<>();
     final AtomicInteger planned = new AtomicInteger();
     /** What {@code /acc/stream} does. */
     volatile Function<ServiceRequest, PlannedRequest> streaming;
@@ -158,7 +159,8 @@ abstract class EchoEdgeTest {
 
     WireClient start(String overrides, Clock clock) throws Exception {
         Config config = ConfigFactory.parseString("lazuli.http { " + overrides + " }").withFallback(ConfigFactory.load());
-        edge = HttpEdge.start(vertx, HttpEdgeSettings.of(config), "127.0.0.1", 0, EchoProtocol::new, clock)
+        edge = HttpEdge.start(vertx, HttpEdgeSettings.of(config), "127.0.0.1", 0, EchoProtocol::new, clock,
+                finished -> reportedBodyBytes.add(finished.bytesIn()))
                 .toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         return new WireClient(edge.port());
     }

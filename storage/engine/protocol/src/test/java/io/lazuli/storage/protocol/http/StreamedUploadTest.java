@@ -8,12 +8,18 @@ import io.lazuli.kernel.ManualClock;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.protocol.http.StorageProtocol.PlannedRequest;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -63,6 +69,39 @@ class StreamedUploadTest extends EchoEdgeTest {
             client.send(head("PUT", "/acc/stream", "Content-Length: 0"));
             assertEquals("0:0", client.answer().body());
             assertEquals("acc[q]0", client.send(head("GET", "/acc/q")).answer().body());
+        }
+    }
+
+    @Test
+    void pipelinedBodiesKeepTheirBytesInOrderAndAreCountedWhetherPartsAreCopiedOrNot() throws Exception {
+        Random random = new Random(TestSeed.get());
+        Set<Boolean> direct = ConcurrentHashMap.newKeySet();
+        streaming = request -> PlannedRequest.streaming(Long.MAX_VALUE, body -> {
+            StringBuilder text = new StringBuilder();
+            return body.pipeTo(part -> {
+                direct.add(part.isDirect());
+                text.append(StandardCharsets.US_ASCII.decode(part));
+                return random.nextInt(20) == 0 ? CompletableFuture.runAsync(() -> {}) : null;
+            }).thenApply(done -> Reply.xml(200, ("" + text.toString().hashCode()).getBytes(StandardCharsets.UTF_8)));
+        });
+        List<String> bodies = new ArrayList<>();
+        StringBuilder wire = new StringBuilder();
+        for (int count : new int[] {300, 1, 3, 300, 2, 300}) {
+            List<String> chunks = random.ints(count).mapToObj(number -> ("" + number).repeat(200)).toList();
+            bodies.add(String.join("", chunks));
+            wire.append(head("PUT", "/acc/stream", "Transfer-Encoding: chunked"));
+            chunks.forEach(chunk -> wire.append(Integer.toHexString(chunk.length()) + "\r\n" + chunk + "\r\n"));
+            wire.append("0\r\n\r\n");
+        }
+        try (WireClient client = start("")) {
+            client.send(wire.toString());
+            long reportedBytes = 0;
+            for (String body : bodies) {
+                assertEquals("" + body.hashCode(), client.answer().body());
+                reportedBytes += reportedBodyBytes.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            }
+            assertEquals(String.join("", bodies).length(), reportedBytes);
+            assertEquals(Set.of(true, false), direct);
         }
     }
 

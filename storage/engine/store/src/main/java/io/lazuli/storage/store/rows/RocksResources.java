@@ -38,6 +38,8 @@ public final class RocksResources implements AutoCloseable {
     private static final int OTHER_DATABASES = 1;
     private static final int MAX_OPEN_FILES = 512;
     private static final int BLOOM_BITS_PER_KEY = 10;
+    /** The share of a memtable for a filter, which spares inserts and reads of older rows the search in it. */
+    private static final double MEMTABLE_FILTER_SHARE = 0.01;
     private static final int BLOCK_BYTES = 8 << 10;
     /** Indexes and filters are read in pieces of this size: whole ones of a large file would not fit into a shard of a small cache. */
     private static final int INDEX_BLOCK_BYTES = 4 << 10;
@@ -79,6 +81,8 @@ public final class RocksResources implements AutoCloseable {
                 .setWriteBufferManager(writeBuffers)
                 .setWriteBufferSize(memtableBytes)
                 .setMaxWriteBufferNumber(MAX_MEMTABLES)
+                .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE)
+                .setMemtableWholeKeyFiltering(true)
                 .setMaxBytesForLevelBase(BASE_LEVEL_MEMTABLES * memtableBytes)
                 .setTargetFileSizeBase(FILE_MEMTABLES * memtableBytes)
                 .setMaxCompactionBytes(COMPACTED_FILES * FILE_MEMTABLES * memtableBytes)
