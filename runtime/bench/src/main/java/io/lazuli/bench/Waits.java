@@ -38,9 +38,9 @@ final class Waits {
 
     private static WaitTrial trial(Kind kind, WaitSide side) {
         return switch (kind) {
-            case STATUS -> List::of;
+            case STATUS -> new StatusWait(side);
 
-            case DEV -> List::of;
+            case DEV -> new DevWait(side);
 
             case FIRST_UP -> new FirstUpWait(side);
 

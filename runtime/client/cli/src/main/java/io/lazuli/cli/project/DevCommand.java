@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -135,10 +134,9 @@ public final class DevCommand extends CloudCommand {
         MavenBuild maven = new MavenBuild(project, Path.of(System.getProperty("java.home")), test);
         Runtime.getRuntime().addShutdownHook(new Thread(maven::cancel, "end-maven"));
         Sources sources = Sources.of(project);
-        boolean clean = true;
+        ProjectBuild build = new ProjectBuild(maven, console());
         while (true) {
-            console().print("Building " + project + ".");
-            maven.start(clean);
+            build.start(sources);
             if (needsStart() && options().execute("up") != 0) {
                 return 1;
             }
@@ -148,19 +146,17 @@ public final class DevCommand extends CloudCommand {
                 return deployOnChange(built);
             }
             try {
-                Path jar = maven.awaitPackage();
-                clean = false;
+                Path jar = build.awaitPackage();
                 console().print("Built " + jar.getFileName() + ".");
-                boolean declared = Stream.of("service.conf", "Procfile").map(project::resolve).anyMatch(Files::isRegularFile);
+                boolean declared = Sources.of(project).declareRoles();
                 deploy(declared ? project : jar,
                         () -> declared ? ProjectName.ofDeployment(project) : ProjectName.ofDeployment(project, jar));
             } catch (CliException e) {
                 console().note("lazuli: " + e.getMessage());
             }
+            build.prepareNext();
             console().print(WAITING);
-            Sources changed = sources.awaitChange();
-            clean |= changed.needsCleanAfter(sources);
-            sources = changed;
+            sources = sources.awaitChange();
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A Maven project's sources at one moment. Polled, because shared folders send no notifications. */
 public record Sources(Path project, Map<Path, Fingerprint> files) {
@@ -28,6 +29,12 @@ public record Sources(Path project, Map<Path, Fingerprint> files) {
     public record Fingerprint(FileTime modified, long bytes) {}
 
     public static Sources of(Path project) {
+        return new Sources(project,
+                fingerprints(Stream.of("pom.xml", "src", "Procfile", "service.conf").map(project::resolve).toList()));
+    }
+
+    /** Of the files at these paths or below them. A path need not exist. */
+    static Map<Path, Fingerprint> fingerprints(List<Path> tops) {
         Map<Path, Fingerprint> files = new HashMap<>();
         SimpleFileVisitor<Path> visitor = new SimpleFileVisitor<>() {
             @Override
@@ -48,14 +55,25 @@ public record Sources(Path project, Map<Path, Fingerprint> files) {
                 return FileVisitResult.CONTINUE;
             }
         };
-        try {
-            for (String top : List.of("pom.xml", "src", "Procfile", "service.conf")) {
-                Files.walkFileTree(project.resolve(top), Set.of(FileVisitOption.FOLLOW_LINKS), MAX_DEPTH, visitor);
+        for (Path top : tops) {
+            try {
+                Files.walkFileTree(top, Set.of(FileVisitOption.FOLLOW_LINKS), MAX_DEPTH, visitor);
+            } catch (IOException e) {
+                throw new CliException("cannot watch " + top + ": " + e);
             }
-        } catch (IOException e) {
-            throw new CliException("cannot watch " + project + ": " + e);
         }
-        return new Sources(project, files);
+        return files;
+    }
+
+    /** Whether the folder itself names the roles, and is deployed in place of the jar. */
+    boolean declareRoles() {
+        return Stream.of("service.conf", "Procfile").map(project::resolve).anyMatch(files::containsKey);
+    }
+
+    /** The files that were added, edited or deleted. */
+    List<Path> changedSince(Sources before) {
+        return Stream.concat(files.keySet().stream(), before.files.keySet().stream()).distinct()
+                .filter(file -> !Objects.equals(files.get(file), before.files.get(file))).sorted().toList();
     }
 
     /** Waits until the files differ from these and have come to rest. */
