@@ -318,6 +318,13 @@ public final class Main implements Runnable, GlobalOptions {
     }
 
     @Override
+    public int executeIn(Path directory, String... command) {
+        List<String> line = new ArrayList<>(List.of(command));
+        line.add("--data=" + directory);
+        return run(services, console, environment, line.toArray(String[]::new));
+    }
+
+    @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "a command is missing");
     }

@@ -23,7 +23,7 @@ public final class HttpClients {
         boolean plain = urls.stream().allMatch(url -> url.startsWith("http:"));
         // A client wants a context also for plain HTTP, and the default one reads every root certificate at once.
         return plain || trust.addsRoots()
-                ? builder.sslContext(KeyStores.context(Optional.empty(), trust)).sslParameters(new SSLParameters()) : builder;
+                ? builder.sslContext(LazyTlsContext.of(trust)).sslParameters(new SSLParameters()) : builder;
     }
 
     /** The same for the nodes of one CA alone. Its URLs must have addresses, not names. */

@@ -58,4 +58,7 @@ public interface GlobalOptions {
 
     /** Runs another command for the same cloud. It tells its failures itself. Returns its exit status. */
     int execute(String... command);
+
+    /** The same for the cloud in that directory, without the options of this command. */
+    int executeIn(Path directory, String... command);
 }

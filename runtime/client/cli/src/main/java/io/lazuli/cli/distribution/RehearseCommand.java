@@ -4,13 +4,19 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.local.CloudDirectory;
+import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.net.certificate.KeyStores;
 import io.lazuli.net.listen.BlockingListeners;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLEngine;
 import picocli.CommandLine.Command;
 
 /**
@@ -22,22 +28,36 @@ public final class RehearseCommand extends CloudCommand {
 
     /** Fits every request. Each list has one element, so that its record is read. */
     private static final byte[] ANSWER = """
-            {"nodes": [{}], "groups": [{"replicas": [{}]}], "deployments": [{"roles": [{}]}], "instances": [{}],
-            "queues": [{}], "messages": [{}]}""".getBytes(StandardCharsets.UTF_8);
-    private static final List<String> COMMANDS = List.of("--help", "status", "status --json", "ps", "queue list", "queue get q");
+            {"nodes": [{"id": "node-1", "pid": %s, "state": "up", "room": {"memoryBytes": 1500000, "cpuMillicores": 1500}}],
+            "groups": [{"leader": "node-1", "replicas": [{}]}], "placement": {"members": [{"disks": [{}]}]},
+            "deployments": [{"roles": [{}]}], "roles": [{}], "instances": [{}], "versions": [{}], "queues": [{}],
+            "messages": [{}]}""".formatted(ProcessHandle.current().pid()).getBytes(StandardCharsets.UTF_8);
+    private static final List<String> COMMANDS = List.of("status --help", "status", "status --json", "ps", "logs d", "history d",
+            "queue list", "queue put q text", "queue get q");
 
     @Override
     public Integer call() throws IOException {
+        beginHandshake();
+        Path directory = Files.createTempDirectory("lazuli-rehearsal");
         HttpServer server = BlockingListeners.http(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", RehearseCommand::answer);
         server.start();
         try {
-            String endpoint = " --endpoint=http://127.0.0.1:" + server.getAddress().getPort();
-            new CloudDirectory(options().data()).nodes();
-            return COMMANDS.stream().mapToInt(line -> options().execute((line + endpoint).split(" "))).max().orElseThrow();
+            int port = server.getAddress().getPort();
+            new CloudDirectory(directory).addStandIn(port);
+            return Math.max(options().execute("ps", "--endpoint=http://127.0.0.1:" + port),
+                    COMMANDS.stream().mapToInt(line -> options().executeIn(directory, line.split(" "))).max().orElseThrow());
         } finally {
             server.stop(0);
+            DurableFiles.deleteTree(directory);
         }
+    }
+
+    /** Loads as much of TLS as a client can without a server. */
+    private static void beginHandshake() throws IOException {
+        SSLEngine engine = KeyStores.context(Optional.empty(), KeyStores.trustingDefaults()).createSSLEngine();
+        engine.setUseClientMode(true);
+        engine.beginHandshake();
     }
 
     private static void answer(HttpExchange exchange) throws IOException {

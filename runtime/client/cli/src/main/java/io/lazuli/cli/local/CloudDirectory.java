@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -116,6 +117,13 @@ public final class CloudDirectory {
         Path directory = root.resolve("node-" + number);
         NodeConf.write(directory, "node-" + number, ports, nodes);
         return new LocalNode(directory, NodeConf.read(directory));
+    }
+
+    /** Writes the files of a first node for a server in this process. Its other ports are such that no cloud has them. */
+    public void addStandIn(int adminPort) {
+        Map<String, Integer> ports = new LinkedHashMap<>(PortPlan.ports(1, 0));
+        ports.replaceAll((name, port) -> name.equals("admin") ? adminPort : 1);
+        add(1, ports, 1).remember(ProcessHandle.current());
     }
 
     static boolean isOfNode(Path directory) {

@@ -10,6 +10,7 @@ import io.lazuli.api.fabric.ScalingApi.Scaling;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.monitor.TroubleApi;
 import io.lazuli.api.storage.PartitionApi;
+import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CliService.StatusColumn;
@@ -60,6 +61,9 @@ public final class StatusCommand extends CloudCommand {
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
+
+    /** All questions share its connection. Null until the first one. */
+    private AdminClient cloud;
 
     @Override
     public Integer call() {
@@ -116,7 +120,7 @@ public final class StatusCommand extends CloudCommand {
             return Optional.empty();
         }
         try {
-            return Optional.of(admin().impatient(TROUBLES_TIMEOUT).ask(TroubleApi.LIST, new TroubleApi.ListTroubles(null)));
+            return Optional.of(cloud.impatient(TROUBLES_TIMEOUT).ask(TroubleApi.LIST, new TroubleApi.ListTroubles(null)));
         } catch (AdminException | CliException untold) {
             // A node of an earlier release has no such route.
             if (!(untold instanceof AdminException answer && answer.status() == HttpURLConnection.HTTP_NOT_FOUND)) {
@@ -128,7 +132,7 @@ public final class StatusCommand extends CloudCommand {
 
     private List<String> askForIsolation() {
         try {
-            return adminOfCloud().impatient(TROUBLES_TIMEOUT).call(IsolationApi.GAPS).warnings();
+            return cloud.inProject(Optional.empty()).impatient(TROUBLES_TIMEOUT).call(IsolationApi.GAPS).warnings();
         } catch (AdminException | CliException untold) {
             if (!(untold instanceof AdminException answer && answer.status() == HttpURLConnection.HTTP_NOT_FOUND)) {
                 console().note("Whether teams are kept apart is not shown: " + untold.getMessage());
@@ -145,7 +149,7 @@ public final class StatusCommand extends CloudCommand {
 
     private List<Deployment> askForDeployments() {
         try {
-            return admin().impatient(TROUBLES_TIMEOUT).call(DeploymentApi.LIST).deployments();
+            return cloud.impatient(TROUBLES_TIMEOUT).call(DeploymentApi.LIST).deployments();
         } catch (AdminException | CliException untold) {
             console().note("Roles with a scale rule are not shown: " + untold.getMessage());
             return List.of();
@@ -208,7 +212,8 @@ public final class StatusCommand extends CloudCommand {
     /** @param mayBeDown whether it is an answer, and no error, that no node answers */
     private Optional<Reply<StatusApi.Status>> askCloud(boolean mayBeDown) {
         try {
-            return Optional.of(admin().ask(StatusApi.STATUS));
+            cloud = admin();
+            return Optional.of(cloud.ask(StatusApi.STATUS));
         } catch (CliException | AdminException e) {
             boolean refused = e instanceof AdminException answer && answer.isDenial();
             if (mayBeDown && !(refused && (options().givenToken().isPresent() || usesLogin()))) {
