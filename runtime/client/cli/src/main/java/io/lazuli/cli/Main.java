@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -55,6 +56,7 @@ import picocli.CommandLine.Spec;
 public final class Main implements Runnable, GlobalOptions {
 
     private static final int DEFAULT_COLUMNS = 80;
+    private static final Set<String> GLOBAL_OPTIONS = Set.of("--data", "--endpoint", "--token", "--ca", "--context", "--project");
 
     private final List<CliService> services;
     private final Console console;
@@ -97,6 +99,7 @@ public final class Main implements Runnable, GlobalOptions {
     }
 
     public static void main(String[] arguments) {
+        AdminClient.preload();
         Console console = new Console(System.in,
                 System.out, System.err, Boolean.getBoolean("lazuli.terminal"), Integer.getInteger("lazuli.columns", DEFAULT_COLUMNS));
         int exitCode = InputText.problemOfArguments(arguments).map(new Failure(console, arguments)::misunderstood)
@@ -165,7 +168,11 @@ public final class Main implements Runnable, GlobalOptions {
 
     /** Has only the command that the first word names, if that is enough: to describe all takes longer than most of them run. */
     CommandLine commandLine(String... arguments) {
-        String first = arguments.length == 0 || arguments[0].equals(CompletionCommand.NAME) ? "" : arguments[0];
+        int index = 0;
+        while (index < arguments.length && GLOBAL_OPTIONS.contains(arguments[index].split("=", 2)[0])) {
+            index += arguments[index].contains("=") ? 1 : 2;
+        }
+        String first = index >= arguments.length || arguments[index].equals(CompletionCommand.NAME) ? "" : arguments[index];
         List<Class<?>> all = services.stream().flatMap(service -> service.commands().stream()).toList();
         CommandLine line = new CommandLine(this);
         all.stream().filter(command -> command.getAnnotation(Command.class).name().equals(first)).findFirst()

@@ -8,6 +8,7 @@ import io.lazuli.api.Download;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.ErrorReply;
+import io.lazuli.api.QuickJson;
 import io.lazuli.api.Resource;
 import io.lazuli.api.StreamedDownload;
 import io.lazuli.api.access.AccessApi;
@@ -40,6 +41,7 @@ import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.net.http.WebSocketHandshakeException;
+import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -199,6 +201,16 @@ public final class AdminClient {
     public AdminClient onlyInProject(String name) {
         return new AdminClient(endpoints, token, trust, whoseCloud, quickTimeout, Optional.of(name),
                 Optional.of(new ProjectGuard(name, inProject(Optional.empty()))), http);
+    }
+
+    /** Does on another core what the first request would wait for, while the caller reads its arguments. */
+    public static void preload() {
+        Thread.ofPlatform().daemon().name("preload").start(() -> {
+            // The JDK's searches for providers open every jar, and so does this.
+            SelectorProvider.provider();
+            System.getLogger("jdk.httpclient");
+            QuickJson.tree("{}");
+        });
     }
 
     /** Before the process exits. The JVM would wait 300 ms for the threads that watch the connections. */
@@ -607,7 +619,7 @@ public final class AdminClient {
 
     static JsonNode parse(String text) {
         try {
-            return text.isBlank() ? MissingNode.getInstance() : ApiJson.read(text, JsonNode.class);
+            return text.isBlank() ? MissingNode.getInstance() : QuickJson.tree(text);
         } catch (UncheckedIOException noJson) {
             return MissingNode.getInstance();
         }

@@ -2,7 +2,8 @@ package io.lazuli.cli.admin;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.lazuli.api.ApiJson;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.lazuli.api.QuickJson;
 import io.lazuli.cli.terminal.CliException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -18,7 +19,7 @@ public record Reply<R>(R value, @JsonValue JsonNode json) {
     /** A missing field is empty in the record, and so are all if the JSON is missing. */
     public static <R> Reply<R> read(JsonNode json, Class<R> type) {
         try {
-            return new Reply<>(ApiJson.read(json.isObject() ? json : ApiJson.object(), type), json);
+            return new Reply<>(QuickJson.read(json.isObject() ? json : JsonNodeFactory.instance.objectNode(), type), json);
         } catch (UncheckedIOException e) {
             throw new CliException("the cloud sent an answer that this program cannot read: "
                     + String.valueOf(e.getCause().getMessage()).lines().findFirst().orElse(""));
