@@ -16,6 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import javax.net.ssl.SSLEngine;
 import picocli.CommandLine.Command;
 
@@ -30,8 +33,9 @@ public final class RehearseCommand extends CloudCommand {
     private static final byte[] ANSWER = """
             {"nodes": [{"id": "node-1", "pid": %s, "state": "up", "room": {"memoryBytes": 1500000, "cpuMillicores": 1500}}],
             "groups": [{"leader": "node-1", "replicas": [{}]}], "placement": {"members": [{"disks": [{}]}]},
-            "deployments": [{"roles": [{}]}], "roles": [{}], "instances": [{}], "versions": [{}], "queues": [{}],
-            "messages": [{}]}""".formatted(ProcessHandle.current().pid()).getBytes(StandardCharsets.UTF_8);
+            "deployments": [{"roles": [{}]}], "roles": [{}], "instances": [{}], "queues": [{}], "messages": [{}],
+            "effect": "updating", "versions": [{"outcome": "succeeded"}]}"""
+            .formatted(ProcessHandle.current().pid()).getBytes(StandardCharsets.UTF_8);
     private static final List<String> COMMANDS = List.of("status --help", "status", "status --json", "ps", "logs d", "history d",
             "queue list", "queue put q text", "queue get q");
 
@@ -45,12 +49,22 @@ public final class RehearseCommand extends CloudCommand {
         try {
             int port = server.getAddress().getPort();
             new CloudDirectory(directory).addStandIn(port);
-            return Math.max(options().execute("ps", "--endpoint=http://127.0.0.1:" + port),
-                    COMMANDS.stream().mapToInt(line -> options().executeIn(directory, line.split(" "))).max().orElseThrow());
+            String jar = writePackage(directory.resolve("d.jar")).toString();
+            String[] deploy = {"deploy", jar, "--yes", "--timeout=1", "--endpoint=http://127.0.0.1:" + port};
+            return Stream.concat(COMMANDS.stream().map(line -> line.split(" ")), Stream.<String[]>of(deploy))
+                    .mapToInt(line -> options().executeIn(directory, line)).max().orElseThrow();
         } finally {
             server.stop(0);
             DurableFiles.deleteTree(directory);
         }
+    }
+
+    private static Path writePackage(Path jar) throws IOException {
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+            out.putNextEntry(new ZipEntry("META-INF/lazuli/service.conf"));
+            out.write("roles.r { kind = worker, class = R }".getBytes(StandardCharsets.UTF_8));
+        }
+        return jar;
     }
 
     /** Loads as much of TLS as a client can without a server. */
