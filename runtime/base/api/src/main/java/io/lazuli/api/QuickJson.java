@@ -31,7 +31,8 @@ public final class QuickJson {
 
     private static final JsonFactory PARSERS = new JsonFactory();
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-    private static final Map<Class<?>, Object> ZEROS = Map.of(int.class, 0, long.class, 0L, double.class, 0.0, boolean.class, false);
+    private static final Map<Class<?>, Object> ZEROS =
+            Map.of(int.class, 0, long.class, 0L, double.class, 0.0, boolean.class, false);
     private static final Map<Class<?>, Shape> SHAPES = new ConcurrentHashMap<>();
 
     private record Shape(List<RecordComponent> components, Constructor<?> constructor) {}
@@ -154,8 +155,8 @@ public final class QuickJson {
     private static Shape shapeOf(Class<?> type) throws NotPlainException, NoSuchMethodException {
         if (!SHAPES.containsKey(type)) {
             require(type.isRecord() && type.getName().startsWith("io.lazuli.api."));
-            require(Stream.of(type.getDeclaredMethods())
-                    .noneMatch(method -> Modifier.isStatic(method.getModifiers()) && method.isAnnotationPresent(JsonCreator.class)));
+            require(Stream.of(type.getDeclaredMethods()).filter(method -> Modifier.isStatic(method.getModifiers()))
+                    .noneMatch(method -> method.isAnnotationPresent(JsonCreator.class)));
             List<RecordComponent> components = List.of(type.getRecordComponents());
             SHAPES.put(type, new Shape(components,
                     type.getConstructor(components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new))));

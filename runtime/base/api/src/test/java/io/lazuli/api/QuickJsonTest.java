@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 
 class QuickJsonTest {
 
-    private static final List<String> ODD_VALUES = List.of("null", "\"7\"", "7", "7.5", "9876543210", "true", "[]", "[null]", "{}");
+    private static final List<String> ODD_VALUES =
+            List.of("null", "\"7\"", "7", "7.5", "9876543210", "true", "[]", "[null]", "{}");
 
     private final Random random = new Random(TestSeed.get());
 
@@ -42,7 +43,8 @@ class QuickJsonTest {
                 Class<?> type = Class.forName(name, false, getClass().getClassLoader());
                 for (int oddPercent = 0; type.isRecord() && isForJson(type) && oddPercent <= 100; oddPercent += 10) {
                     JsonNode json = QuickJson.tree(objectOf(type, oddPercent, 0));
-                    QuickJson.readPlain(json, type).ifPresent(read -> assertEquals(ApiJson.read(json, type), read, json::toString));
+                    QuickJson.readPlain(json, type)
+                            .ifPresent(read -> assertEquals(ApiJson.read(json, type), read, json::toString));
                 }
             }
         }
@@ -59,8 +61,8 @@ class QuickJsonTest {
 
     @Test
     void treesAndTheirErrorsAreThoseOfTheMapper() {
-        for (String json : List.of(ODD_VALUES.toString(), "{\"a\": 1, \"\": {\"é\": -0.0}, \"a\": 1e400}", "[12345678901234567890123]",
-                "/* note */ {}", "null")) {
+        for (String json : List.of(ODD_VALUES.toString(), "{\"a\": 1, \"\": {\"é\": -0.0}, \"a\": 1e400}",
+                "[12345678901234567890123]", "/* note */ {}", "null")) {
             assertEquals(ApiJson.tree(json), QuickJson.tree(json));
         }
         for (String wrong : List.of("", "{} {}", "[1", "{\"a\":", "{\"a\": 1", "<html>", "[".repeat(100_000))) {

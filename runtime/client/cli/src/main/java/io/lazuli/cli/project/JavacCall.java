@@ -53,8 +53,8 @@ record JavacCall(List<Path> libraries, List<String> options) {
         NeedsMavenException.unless(parts.matches(), "the compiler gets unusual paths");
         String options = parts.group("options");
         NeedsMavenException.unless(KNOWN_OPTIONS.matcher(options).matches(), "the compiler gets the options " + options);
-        return new JavacCall(Stream.of(parts.group("libraries").split(":")).filter(path -> !path.isEmpty()).map(Path::of).toList(),
-                List.of(options.split(" ")));
+        Stream<String> libraries = Stream.of(parts.group("libraries").split(":")).filter(path -> !path.isEmpty());
+        return new JavacCall(libraries.map(Path::of).toList(), List.of(options.split(" ")));
     }
 
     void checkLibraries() throws IOException, NeedsMavenException {

@@ -18,8 +18,8 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * Recognizes a pom whose jar has the compiler's classes, unfiltered resources, and nothing else that depends on the sources. It lists
- * what is known to be so. Profiles count whether they are active or not.
+ * Recognizes a pom whose jar has the compiler's classes, unfiltered resources, and nothing else that depends on the sources.
+ * It lists what is known to be so. Profiles count whether they are active or not.
  */
 final class PlainPom {
 

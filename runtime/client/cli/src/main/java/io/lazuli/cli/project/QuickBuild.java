@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 
 /**
- * Brings the jar that Maven has made of a {@link PlainPom} up to date. It compiles all sources each time, as Maven does, so constants
- * and deleted classes need no care. It leaves {@code target/classes} alone, by which Maven notices the changes too.
+ * Brings the jar that Maven has made of a {@link PlainPom} up to date. It compiles all sources each time, as Maven does, so
+ * constants and deleted classes need no care. It leaves {@code target/classes} alone, so Maven still notices the changes.
  */
 final class QuickBuild {
 
@@ -47,7 +47,8 @@ final class QuickBuild {
         Map<String, byte[]> classes = compile(sources).classes();
         this.packedClasses = Set.copyOf(classes.keySet());
         try (JarFile ofMaven = new JarFile(jar.toFile())) {
-            String jdk = ofMaven.getManifest() == null ? "" : ofMaven.getManifest().getMainAttributes().getValue("Build-Jdk-Spec");
+            String jdk = ofMaven.getManifest() == null ? ""
+                    : ofMaven.getManifest().getMainAttributes().getValue("Build-Jdk-Spec");
             NeedsMavenException.unless(Integer.toString(Runtime.version().feature()).equals(jdk), "it may run on another JDK");
             NeedsMavenException.unless(hasExactly(ofMaven, classes), "its last jar does not match the sources");
         }

@@ -118,7 +118,8 @@ class ProjectBuildTest {
 
     private static Map<String, String> entries(Path jar) throws IOException {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
-            return zip.stream().collect(Collectors.toMap(ZipEntry::getName, entry -> entry.getCrc() + " " + entry.getTimeLocal()));
+            return zip.stream()
+                    .collect(Collectors.toMap(ZipEntry::getName, entry -> entry.getCrc() + " " + entry.getTimeLocal()));
         }
     }
 }

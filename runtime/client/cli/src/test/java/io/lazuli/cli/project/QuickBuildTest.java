@@ -66,7 +66,8 @@ class QuickBuildTest {
 
     @Test
     void onlyAKnownCallOfTheCompilerIsRepeated() throws Exception {
-        assertEquals(new JavacCall(List.of(Path.of("/c d/e.jar")), List.of(OPTIONS.split(" "))), JavacCall.parse(PATHS + OPTIONS));
+        assertEquals(new JavacCall(List.of(Path.of("/c d/e.jar")), List.of(OPTIONS.split(" "))),
+                JavacCall.parse(PATHS + OPTIONS));
         assertNeedsMaven("-proc:full", () -> JavacCall.parse(PATHS + "-proc:full " + OPTIONS));
         assertNeedsMaven("options", () -> JavacCall.parse(PATHS + "-g -encoding UTF-8"));
         assertNeedsMaven("paths", () -> JavacCall.parse(PATHS.replace("java:", "java:/more:") + OPTIONS));
