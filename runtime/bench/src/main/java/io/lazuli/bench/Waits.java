@@ -60,11 +60,11 @@ final class Waits {
 
             case BLOBS -> new BlobsWait(side);
 
-            case ENTITIES -> List::of;
+            case ENTITIES -> new EntityWait(side);
 
             case RESTORE -> List::of;
 
-            case IDLE -> List::of;
+            case IDLE -> new IdleWait(side);
         };
     }
 
