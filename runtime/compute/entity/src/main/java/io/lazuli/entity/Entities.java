@@ -12,6 +12,7 @@ import io.lazuli.host.link.Link;
 import io.lazuli.host.link.NodeServices;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.storage.store.LeaderBoard;
 import io.lazuli.support.entity.EntityLimits;
 import io.lazuli.support.link.CopyRequest;
 import io.lazuli.support.link.Endpoint;
@@ -48,10 +49,10 @@ public final class Entities implements NodeServices {
     private final EntityShortcut shortcut;
     private volatile PackageClasses packages;
 
-    public Entities(ActorSystem<?> system, NodeId node, RoleState state, FabricService fabric, Clock clock) {
+    public Entities(ActorSystem<?> system, NodeId node, RoleState state, FabricService fabric, LeaderBoard leaders, Clock clock) {
         this.state = state;
         this.updates = fabric.updates();
-        ShardRegion region = new ShardRegion(system, new ShardActor.Needs(
+        ShardRegion region = new ShardRegion(system, leaders, new ShardActor.Needs(
                 hosts, new ShardRows.Needs(state.journals(), state.requests(), clock, system.executionContext()), node,
                 lanes(system, "entity-relay-", ShardRelay.create())));
         Cluster cluster = Cluster.get(system);

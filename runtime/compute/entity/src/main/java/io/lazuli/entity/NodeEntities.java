@@ -19,7 +19,7 @@ public final class NodeEntities implements Service {
     @Override
     public void start(ServiceContext node) {
         Entities entities = new Entities(node.system(), node.place().id(), node.require(RoleState.class),
-                node.require(FabricService.class), node.clock());
+                node.require(FabricService.class), node.stores().leaderBoard(), node.clock());
         node.provide(NodeServices.class, entities);
         node.provide(EntityShortcut.class, entities.shortcut());
         node.routes(routes -> new EntityRoutes(entities.operations()).addTo(routes));

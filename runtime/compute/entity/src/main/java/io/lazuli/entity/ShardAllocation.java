@@ -1,6 +1,8 @@
 package io.lazuli.entity;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.storage.journal.RoleJournals;
+import io.lazuli.storage.store.LeaderBoard;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +28,12 @@ final class ShardAllocation extends ShardCoordinator.AbstractShardAllocationStra
 
     private final Cluster cluster;
     private final Function<Address, HostReport> reports;
+    private final LeaderBoard leaders;
     private final Clock clock;
     private long sweptNanos;
 
-    ShardAllocation(Cluster cluster, Function<Address, HostReport> reports, Clock clock) {
+    ShardAllocation(Cluster cluster, Function<Address, HostReport> reports, LeaderBoard leaders, Clock clock) {
+        this.leaders = leaders;
         this.cluster = cluster;
         this.reports = reports;
         this.clock = clock;
@@ -65,11 +69,20 @@ final class ShardAllocation extends ShardCoordinator.AbstractShardAllocationStra
     private ShardPlacement<ActorRef> placement(Map<ActorRef, IndexedSeq<String>> shardsByRegion) {
         Map<ActorRef, List<ShardId>> shards = new HashMap<>();
         Map<ActorRef, HostReport> reported = new HashMap<>();
+        Map<Address, ActorRef> regions = new HashMap<>();
         shardsByRegion.forEach((region, held) -> {
-            Address address = region.path().address();
+            Address address = region.path().address().hasLocalScope() ? cluster.selfAddress() : region.path().address();
             shards.put(region, CollectionConverters.asJava(held).stream().map(ShardId::parse).toList());
-            reported.put(region, reports.apply(address.hasLocalScope() ? cluster.selfAddress() : address));
+            reported.put(region, reports.apply(address));
+            regions.put(address, region);
         });
-        return new ShardPlacement<>(shards, reported::get);
+        return new ShardPlacement<>(shards, reported::get, id -> likelyLeader(id).map(regions::get));
+    }
+
+    /** It is right for shards that were made while the cloud had its present groups. A wrong guess only costs messages. */
+    private Optional<Address> likelyLeader(ShardId id) {
+        List<Integer> groups = List.copyOf(leaders.groups());
+        return groups.isEmpty() ? Optional.empty()
+                : leaders.leaderOf(RoleJournals.groupAt(id.position(), groups)).map(leader -> leader.member().address());
     }
 }

@@ -37,6 +37,11 @@ record ShardId(String deployment, String role, int number) {
         return role + "/" + number;
     }
 
+    /** Chooses the Raft group of a new shard. Each role begins with another one. */
+    int position() {
+        return roleName().hashCode() + number;
+    }
+
     boolean canRunIn(InstanceKey instance, RoleKind kind) {
         return instance.deployment().equals(deployment) && instance.role().equals(role)
                 && (kind == RoleKind.ENTITY ? number < PER_ROLE : number == instance.index());

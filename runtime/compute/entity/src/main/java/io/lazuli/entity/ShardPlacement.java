@@ -18,14 +18,28 @@ import java.util.stream.Stream;
  *
  * @param <N> names a node
  * @param shardsByNode every node that can hold shards
+ * @param leaders the node that probably leads a shard's Raft group. No shard moves only to get there
  */
-record ShardPlacement<N>(Map<N, List<ShardId>> shardsByNode, Function<N, HostReport> reports) {
+record ShardPlacement<N>(
+        Map<N, List<ShardId>> shardsByNode, Function<N, HostReport> reports, Function<ShardId, Optional<N>> leaders) {
 
-    /** A node with a Ready instance, of the wanted code if there is any, that has the fewest shards of the role. */
+    /**
+     * A node with a Ready instance, of the wanted code if there is any. That is the shard's leader until it has its share of the
+     * role, else the one with the fewest shards of it.
+     */
     Optional<N> home(ShardId id) {
         List<N> wanted = hosts(id, HostReport.Ready::wanted);
-        return (wanted.isEmpty() ? hosts(id, ready -> true) : wanted).stream()
-                .min(Comparator.comparingInt(node -> ofRole(node, id).size()));
+        List<N> hosts = wanted.isEmpty() ? hosts(id, ready -> true) : wanted;
+        return leaders.apply(id).filter(leader -> hosts.contains(leader) && isBelowShare(leader, hosts, id))
+                .or(() -> hosts.stream().min(Comparator.comparingInt(node -> ofRole(node, id).size())));
+    }
+
+    /** Whether the role can still be spread evenly if the node takes one more shard. */
+    private boolean isBelowShare(N node, List<N> hosts, ShardId id) {
+        int least = ShardId.PER_ROLE / hosts.size();
+        int held = ofRole(node, id).size();
+        long aboveLeast = hosts.stream().filter(host -> ofRole(host, id).size() > least).count();
+        return held < least || (held == least && aboveLeast < ShardId.PER_ROLE % hosts.size());
     }
 
     /** Those that cannot serve where they are, or would be spread better elsewhere. */
@@ -55,14 +69,24 @@ record ShardPlacement<N>(Map<N, List<ShardId>> shardsByNode, Function<N, HostRep
 
     /** None during an update, where a key leaves its instance only when that stops. */
     private List<ShardId> surplus(ShardId ofRole) {
-        List<List<ShardId>> loads = hosts(ofRole, ready -> ready.kind() == RoleKind.ENTITY).stream()
-                .map(node -> ofRole(node, ofRole)).sorted(Comparator.comparingInt(List::size)).toList();
+        List<N> hosts = hosts(ofRole, ready -> ready.kind() == RoleKind.ENTITY).stream()
+                .sorted(Comparator.comparingInt(node -> ofRole(node, ofRole).size())).toList();
+        List<List<ShardId>> loads = hosts.stream().map(node -> ofRole(node, ofRole)).toList();
         if (loads.isEmpty() || !hosts(ofRole, ready -> !ready.wanted()).isEmpty()) {
             return List.of();
         }
         int most = loads.getLast().size();
-        int share = Math.ceilDiv(loads.stream().mapToInt(List::size).sum(), loads.size());
-        return loads.getLast().subList(0, most - loads.getFirst().size() > 1 ? Math.max(1, most - share) : 0);
+        int share = Math.ceilDiv(ShardId.PER_ROLE, loads.size());
+        // Shards that are nowhere yet will fill the gaps.
+        boolean filling = most <= share && loads.stream().mapToInt(List::size).sum() < ShardId.PER_ROLE;
+        if (filling || most - loads.getFirst().size() <= 1) {
+            return List.of();
+        }
+        // Those go first whose leader has the fewest, and those last that are at their leader.
+        Comparator<ShardId> order = Comparator
+                .comparing((ShardId id) -> leaders.apply(id).equals(Optional.of(hosts.getLast())))
+                .thenComparing(id -> leaders.apply(id).filter(hosts::contains).map(hosts::indexOf).orElse(hosts.size()));
+        return loads.getLast().stream().sorted(order).limit(Math.max(1, most - share)).toList();
     }
 
     private List<N> hosts(ShardId id, Predicate<HostReport.Ready> fit) {

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatLevels;
+import io.lazuli.storage.store.LeaderBoard;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,12 +28,14 @@ final class ShardRegion {
     private static final int QUICKER_REBALANCE = 4;
 
     private final ActorSystem<?> system;
+    private final LeaderBoard leaders;
     private final ShardActor.Needs needs;
     private volatile Optional<ActorRef<ShardActor.Addressed>> region = Optional.empty();
     private volatile Map<Address, HostReport> reports = Map.of();
     private volatile boolean leaving;
 
-    ShardRegion(ActorSystem<?> system, ShardActor.Needs needs) {
+    ShardRegion(ActorSystem<?> system, LeaderBoard leaders, ShardActor.Needs needs) {
+        this.leaders = leaders;
         this.system = system;
         this.needs = needs;
         // A region that still holds messages delays the end of its node.
@@ -57,8 +60,8 @@ final class ShardRegion {
                     .of(TYPE, entity -> ShardActor.create(ShardId.parse(entity.getEntityId()), needs))
                     .withMessageExtractor(new OneEntityPerShard()).withStopMessage(new ShardActor.Drain())
                     .withSettings(ClusterShardingSettings.fromConfig(own).withNoPassivationStrategy())
-                    .withAllocationStrategy(new ShardAllocation(
-                            Cluster.get(system), node -> reports.getOrDefault(node, HostReport.EMPTY), needs.rows().clock()))));
+                    .withAllocationStrategy(new ShardAllocation(Cluster.get(system),
+                            node -> reports.getOrDefault(node, HostReport.EMPTY), leaders, needs.rows().clock()))));
         }
         return region.isPresent();
     }

@@ -37,7 +37,7 @@ record ShardRows(ClaimedRows claim, OptionalLong servedBy, ReminderRows reminder
 
     static CompletionStage<ShardRows> claim(ShardId id, Needs needs) {
         Turns turns = new Turns(needs.executor());
-        return needs.journals().claimShard(id.deployment(), id.storedName()).thenCompose(
+        return needs.journals().claimShard(id.deployment(), id.storedName(), id.position()).thenCompose(
                 claim -> claim.get(ShardKeys.generation()).thenApply(row -> new ShardRows(
                         claim, row.stream().mapToLong(value -> ShardKeys.read(value).getLong()).findFirst(),
                         new ReminderRows(claim, turns), turns, needs)));

@@ -1,6 +1,7 @@
 package io.lazuli.entity;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleKind;
@@ -19,7 +20,27 @@ class ShardPlacementTest {
 
     private final Map<Integer, List<ShardId>> shards = new TreeMap<>();
     private final Map<Integer, HostReport> reports = new HashMap<>();
-    private final ShardPlacement<Integer> placement = new ShardPlacement<>(shards, reports::get);
+    private final Map<ShardId, Integer> leaders = new HashMap<>();
+    private final ShardPlacement<Integer> placement =
+            new ShardPlacement<>(shards, reports::get, id -> Optional.ofNullable(leaders.get(id)));
+
+    @Test
+    void shardsThatAreSpreadGoToTheirLeadersButFollowNoElection() {
+        spreadOver(3, 3);
+        long away = leaders.keySet().stream().filter(id -> !shards.get(leaders.get(id)).contains(id)).count();
+        assertTrue(away <= 2, away + " are elsewhere");
+        leaders.replaceAll((id, leader) -> 0);
+        assertEquals(Set.of(), placement.toMove(Set.of()));
+    }
+
+    @Test
+    void shardsComeToRestEvenlyWhoeverLeads() {
+        for (int leading = 1; leading <= 8; leading++) {
+            shards.clear();
+            spreadOver(7, leading);
+            assertEquals(List.of(4, 4, 4, 5, 5, 5, 5), shards.values().stream().map(List::size).sorted().toList());
+        }
+    }
 
     @Test
     void shardsSpreadEvenlyOverNodesWithAnInstanceAndThenStay() {
@@ -61,11 +82,29 @@ class ShardPlacementTest {
                 Set.of(new HostReport.Ready(new InstanceKey("shop", "cart", node), kind, wanted)), Set.of(), stranded));
     }
 
+    /** The instances become Ready one by one. */
+    private void spreadOver(int nodes, int leading) {
+        ShardId.all("shop", "cart").forEach(id -> leaders.put(id, id.number() % leading));
+        host(0, RoleKind.ENTITY, true, Set.of());
+        shards.get(0).addAll(leaders.keySet());
+        for (int node = 1; node < nodes; node++) {
+            host(node, RoleKind.ENTITY, true, Set.of());
+            for (int round = 0; round < 2 * nodes; round++) {
+                move();
+            }
+            settle();
+        }
+    }
+
     private void settle() {
+        move();
+        assertEquals(Set.of(), placement.toMove(Set.of()));
+    }
+
+    private void move() {
         for (ShardId id : placement.toMove(Set.of())) {
             shards.values().forEach(held -> held.remove(id));
             shards.get(placement.home(id).orElseThrow()).add(id);
         }
-        assertEquals(Set.of(), placement.toMove(Set.of()));
     }
 }

@@ -12,6 +12,7 @@ import io.lazuli.role.Role;
 import io.lazuli.security.SharedKeySigner;
 import io.lazuli.storage.client.StorageClient;
 import java.io.File;
+import java.lang.management.ManagementFactory;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,6 +38,11 @@ final class RoleHostCommandLine {
     /** As for nodes, in {@code runtime/bin/lazuli}. The time of an entity goes to Pekko's deep calls. */
     private static final List<String> LESS_INLINING =
             List.of("-XX:MaxInlineLevel=6", "-XX:FreqInlineSize=120", "-XX:InlineSmallCode=1000");
+    /** Hosts of entities follow their node's choice, since each command passes through much code. */
+    private static final String HUGE_PAGES = "-XX:[+-]UseTransparentHugePages";
+    /** Five times the defaults: code that runs only at the start is not worth compiling. */
+    private static final List<String> LATE_COMPILATION =
+            List.of("-XX:Tier3InvocationThreshold=1000", "-XX:Tier3MinInvocationThreshold=500", "-XX:Tier3CompileThreshold=10000");
     /** Instances have virtual threads; so many of them can compute at the same time without keeping the others from running. */
     private static final int CARRIER_THREADS = 16;
     /** Without the option, Java 24 and later warn that Scala and Pekko use {@code sun.misc.Unsafe}. Java 22 refuses it. */
@@ -76,10 +82,6 @@ final class RoleHostCommandLine {
                 "-XX:+UseSerialGC",
                 "-XX:MaxMetaspaceSize=" + METASPACE_MIB + "m",
                 "-XX:ReservedCodeCacheSize=" + CODE_CACHE_MIB + "m",
-                // Five times the defaults: code that runs only at the start is not worth compiling.
-                "-XX:Tier3InvocationThreshold=1000",
-                "-XX:Tier3MinInvocationThreshold=500",
-                "-XX:Tier3CompileThreshold=10000",
                 "-XX:-UsePerfData",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-XX:+DisplayVMOutputToStderr",
@@ -97,6 +99,10 @@ final class RoleHostCommandLine {
         }
         if (kind == RoleKind.ENTITY) {
             command.addAll(LESS_INLINING);
+            ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                    .filter(option -> option.matches(HUGE_PAGES)).forEach(command::add);
+        } else {
+            command.addAll(LATE_COMPILATION);
         }
         String sharing = sharingOption().orElse(null);
         if (sharing != null && settings.jvmOptions().stream().noneMatch(AOT_CONFLICT.asPredicate())) {

@@ -13,6 +13,8 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -32,7 +34,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -42,6 +46,8 @@ public final class JacksonJson implements Json {
     private static final int MAX_CACHED_TYPES = 200;
 
     private final ObjectMapper mapper;
+    private final Map<Type, ObjectReader> readers = new ConcurrentHashMap<>();
+    private final Map<Type, ObjectWriter> writers = new ConcurrentHashMap<>();
     /** Null until it is needed. Two threads may each make one. */
     private volatile ObjectMapper ordering;
 
@@ -75,8 +81,8 @@ public final class JacksonJson implements Json {
     @Override
     public byte[] write(Object value, Type declared, Object replyTo) {
         try {
-            return mapper.writerFor(mapper.constructType(declared)).withAttribute(References.REPLY_TO, replyTo)
-                    .writeValueAsBytes(value);
+            ObjectWriter writer = cached(writers, declared, type -> mapper.writerFor(mapper.constructType(type)));
+            return (replyTo == null ? writer : writer.withAttribute(References.REPLY_TO, replyTo)).writeValueAsBytes(value);
         } catch (IOException e) {
             throw refusal(e);
         }
@@ -84,7 +90,8 @@ public final class JacksonJson implements Json {
 
     @Override
     public Object read(byte[] json, Type declared, Object replyTo) {
-        return read(mapper, json, declared, replyTo);
+        ObjectReader reader = cached(readers, declared, type -> mapper.readerFor(mapper.constructType(type)));
+        return read(replyTo == null ? reader : reader.withAttribute(References.REPLY_TO, replyTo), json);
     }
 
     @Override
@@ -93,12 +100,23 @@ public final class JacksonJson implements Json {
             ordering = mapper.copy()
                     .registerModule(new SimpleModule("ordered sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class));
         }
-        return read(ordering, json, declared, null);
+        return read(ordering.readerFor(ordering.constructType(declared)), json);
     }
 
-    private static Object read(ObjectMapper mapper, byte[] json, Type declared, Object replyTo) {
+    private static <T> T cached(Map<Type, T> cache, Type type, Function<Type, T> maker) {
+        T value = cache.get(type);
+        if (value == null) {
+            value = maker.apply(type);
+            if (cache.size() < MAX_CACHED_TYPES) {
+                cache.put(type, value);
+            }
+        }
+        return value;
+    }
+
+    private static Object read(ObjectReader reader, byte[] json) {
         try {
-            return mapper.readerFor(mapper.constructType(declared)).withAttribute(References.REPLY_TO, replyTo).readValue(json);
+            return reader.readValue(json);
         } catch (IOException e) {
             throw refusal(e);
         }

@@ -73,8 +73,18 @@ public final class RoleJournals {
 
     /** Fences every earlier holder of a shard, whose keys share one partition. */
     public CompletionStage<ClaimedRows> claimShard(String deployment, String shard) {
+        return claimShard(deployment, shard, needs.random().nextInt());
+    }
+
+    /** @param position chooses the group of a new shard, as by {@link #groupAt} among those that have room */
+    public CompletionStage<ClaimedRows> claimShard(String deployment, String shard, int position) {
         PartitionId locator = JournalLocation.ofShard(deployment, shard);
-        return claim(locator, () -> settle(locator, fresh(deployment, shard)));
+        return claim(locator, () -> settle(locator, fresh(deployment, shard, position)));
+    }
+
+    /** Any number is a position. Successive ones take the groups in turn. */
+    public static int groupAt(int position, List<Integer> groups) {
+        return groups.get(Math.floorMod(position, groups.size()));
     }
 
     /** For reading a shard beside its holder. Empty if it was never claimed. Stores nothing. */
@@ -97,10 +107,13 @@ public final class RoleJournals {
     }
 
     private JournalLocation fresh(String deployment, String name) {
-        List<Integer> groups = needs.groups().get();
+        return fresh(deployment, name, needs.random().nextInt());
+    }
+
+    private JournalLocation fresh(String deployment, String name, int position) {
         RandomGenerator random = needs.random();
         return JournalLocation.fresh(
-                groups.get(random.nextInt(groups.size())), deployment, new UUID(random.nextLong(), random.nextLong()), name);
+                groupAt(position, needs.groups().get()), deployment, new UUID(random.nextLong(), random.nextLong()), name);
     }
 
     private CompletionStage<PartitionId> settle(PartitionId locator, JournalLocation proposed) {
