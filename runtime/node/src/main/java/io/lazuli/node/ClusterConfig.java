@@ -3,6 +3,7 @@ package io.lazuli.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.cluster.joining.JoinCheck;
+import io.lazuli.cluster.membership.GossipPace;
 import io.lazuli.kernel.BroadcastPace;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.MachineAddresses;
@@ -10,6 +11,7 @@ import io.lazuli.kernel.MemberFacts;
 import io.lazuli.net.tls.TlsSettings;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,9 +93,12 @@ final class ClusterConfig {
         if (nodes > FEW_NODES) {
             own.put("pekko.remote.artery.advanced.inject-handshake-interval", RARE_HANDSHAKES);
         }
+        own.put(GossipPace.QUICK_INTERVAL, own.get("pekko.cluster.gossip-interval"));
+        own.put("pekko.cluster.gossip-interval", longest("gossip-interval", nodeConfig));
         // Sharding and the receptionist have replicators of their own, with copies of these settings.
+        // Nothing waits for those of sharding: its coordinators read from and write to majorities.
         for (String key : List.of("distributed-data.gossip-interval", "distributed-data.notify-subscribers-interval")) {
-            own.put("pekko.cluster.sharding." + key, own.get("pekko.cluster." + key));
+            own.put("pekko.cluster.sharding." + key, longest(key, nodeConfig));
             own.put("pekko.cluster.typed.receptionist." + key, own.get("pekko.cluster." + key));
         }
         Config result = nodeConfig;
@@ -101,5 +106,9 @@ final class ClusterConfig {
             result = result.withValue(entry.getKey(), ConfigValueFactory.fromAnyRef(entry.getValue()));
         }
         return result;
+    }
+
+    private static Duration longest(String key, Config nodeConfig) {
+        return Collections.max(List.of(LONGEST.get(key), nodeConfig.getDuration("pekko.cluster." + key)));
     }
 }

@@ -4,6 +4,7 @@ import io.lazuli.cluster.joining.Arrival;
 import io.lazuli.cluster.joining.JoinCheck;
 import io.lazuli.cluster.membership.Downing;
 import io.lazuli.cluster.membership.Entering;
+import io.lazuli.cluster.membership.GossipPace;
 import io.lazuli.cluster.membership.OtherClusters;
 import io.lazuli.cluster.voters.Replicas;
 import io.lazuli.kernel.Clock;
@@ -56,6 +57,7 @@ public final class NodeMembership implements Service {
         LeaderBoard leaders = node.stores().leaderBoard();
         ActorRef<Downing.Command> downing =
                 node.spawn(Downing.create(leaders, node::leadsStore, arrival.stableAfterMillis(), Clock.system()), "downing");
+        node.spawn(GossipPace.create(), "gossip-pace");
         node.spawn(OtherClusters.create(leaders, node::leadsStore, addresses(node, arrival.others())), OtherClusters.NAME);
         replicas.ifPresent(own -> own.raft().onEnded(peer -> downing.tell(Downing.raftPortClosed(peer.address()))));
 

@@ -150,7 +150,8 @@ final class FrameCodec {
             Codec list = ofList(first);
             return generic.getRawType() == List.class ? list : new Codec(
                     (out, value) -> list.writer().write(out, ((Optional<?>) value).map(List::of).orElse(List.of())),
-                    in -> in.read(list) instanceof List<?> one && !one.isEmpty() ? Optional.of(one.getFirst()) : Optional.empty());
+                    in -> in.read(list) instanceof List<?> one && !one.isEmpty()
+                            ? Optional.of(one.getFirst()) : Optional.empty());
         }
         Class<?> plain = (Class<?>) type;
         if (plain.isEnum()) {

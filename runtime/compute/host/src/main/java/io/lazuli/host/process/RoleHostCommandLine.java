@@ -41,8 +41,8 @@ final class RoleHostCommandLine {
     /** Hosts of entities follow their node's choice, since each command passes through much code. */
     private static final String HUGE_PAGES = "-XX:[+-]UseTransparentHugePages";
     /** Five times the defaults: code that runs only at the start is not worth compiling. */
-    private static final List<String> LATE_COMPILATION =
-            List.of("-XX:Tier3InvocationThreshold=1000", "-XX:Tier3MinInvocationThreshold=500", "-XX:Tier3CompileThreshold=10000");
+    private static final List<String> LATE_COMPILATION = List.of(
+            "-XX:Tier3InvocationThreshold=1000", "-XX:Tier3MinInvocationThreshold=500", "-XX:Tier3CompileThreshold=10000");
     /** Instances have virtual threads; so many of them can compute at the same time without keeping the others from running. */
     private static final int CARRIER_THREADS = 16;
     /** Without the option, Java 24 and later warn that Scala and Pekko use {@code sun.misc.Unsafe}. Java 22 refuses it. */

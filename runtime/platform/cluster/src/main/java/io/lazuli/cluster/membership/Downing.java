@@ -61,6 +61,7 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
 
     private enum Tick implements Command { NOW }
 
+    private final TimerScheduler<Command> timers;
     private final LeaderBoard board;
     private final BooleanSupplier leadsStore;
     private final Clock clock;
@@ -95,6 +96,7 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
             ActorContext<Command> context, TimerScheduler<Command> timers, LeaderBoard board, BooleanSupplier leadsStore,
             long silenceMillis, Clock clock) {
         super(context);
+        this.timers = timers;
         this.board = board;
         this.findings = Findings.of(context.getSystem());
         this.crowding = findings.crowding();
@@ -114,7 +116,7 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
                 ThisActorSystemQuarantinedEvent.class,
                 event -> new Quarantined(new UniqueAddress(event.remoteAddress().address(), event.remoteAddress().uid())));
         context.getSystem().eventStream().tell(new EventStream.Subscribe<>(ThisActorSystemQuarantinedEvent.class, refusals));
-        timers.startTimerWithFixedDelay(Tick.NOW, TICK);
+        timers.startSingleTimer(Tick.NOW, TICK);
     }
 
     @Override
@@ -148,8 +150,11 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
     }
 
     private Behavior<Command> onTick(Tick tick) {
+        // A repeating timer would fire together with all others, whose threads would look like a crowd.
+        timers.startSingleTimer(Tick.NOW, TICK);
         lateness.tick(clock.nanos());
-        crowding.tick(MachineLoad.runningThreads(), ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+        int threads = MachineLoad.runningThreads();
+        crowding.tick(threads, threads > 0 ? 0 : ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
         endIfRemoved();
         for (int group : board.groups()) {
             board.leaderOf(group).ifPresent(leader -> replaced.observe(group, leader.member(), clock.nanos()));

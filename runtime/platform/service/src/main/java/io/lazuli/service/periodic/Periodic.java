@@ -3,8 +3,8 @@ package io.lazuli.service.periodic;
 import java.time.Duration;
 
 /**
- * Work that a node repeats. It runs on a thread of its own and may block. The next run begins one interval after the last has
- * ended, so two runs never overlap on a node. A run that fails is logged, and the next one follows as usual.
+ * Work that a node repeats. It runs on a thread of its own and may block. The next run begins about one interval after the last
+ * has ended, so two runs never overlap on a node. A run that fails is logged, and the next one follows as usual.
  */
 public sealed interface Periodic {
 

@@ -4,6 +4,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.ServiceRefusal;
+import io.lazuli.kernel.timer.TimerBeat;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.store.FencedException;
 import io.lazuli.storage.store.StoreUnavailableException;
@@ -209,7 +210,7 @@ public final class PeriodicActor extends AbstractBehavior<PeriodicActor.Command>
 
     /** There is one timer, so a renewal that is due is dropped when its run ends. */
     private void schedule(Due due) {
-        timers.startSingleTimer(Due.class, due, periodic.interval());
+        timers.startSingleTimer(Due.class, due, TimerBeat.delayOfRepeat(periodic.interval()));
     }
 
     private Behavior<Command> cancel() {

@@ -39,7 +39,7 @@ public final class PartitionCaller {
 
     /** Requests that were sent again or will be, until they are answered: half of what a front end takes. */
     static final int MAX_REPEATED = 1_024;
-    /** Between two looks at what has changed. */
+    /** Between two looks at what has changed. Without requests every second look is left out. */
     private static final Duration LOOK_INTERVAL = Duration.ofMillis(50);
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionCaller.class);
@@ -73,10 +73,18 @@ public final class PartitionCaller {
             return CompletableFuture.completedFuture(Done.getInstance());
         });
         ProcessPauseDetector pauseDetector = new ProcessPauseDetector(System.nanoTime());
-        system.scheduler().scheduleWithFixedDelay(Duration.ZERO, LOOK_INTERVAL, () -> {
-            boolean observed = succeeds(() -> stability.observe(leaders.get(), storageNodes.get(), System.nanoTime()));
-            boolean sent = pauseDetector.isCatchingUp(System.nanoTime()) || succeeds(() -> underWay.forEach(Asked::look));
-            lookFailed = !observed || !sent;
+        Runnable look = () -> {
+            synchronized (pauseDetector) {
+                boolean observed = succeeds(() -> stability.observe(leaders.get(), storageNodes.get(), System.nanoTime()));
+                boolean sent = pauseDetector.isCatchingUp(System.nanoTime()) || succeeds(() -> underWay.forEach(Asked::look));
+                lookFailed = !observed || !sent;
+            }
+        };
+        system.scheduler().scheduleWithFixedDelay(Duration.ZERO, LOOK_INTERVAL.multipliedBy(2), () -> {
+            look.run();
+            if (!underWay.isEmpty()) {
+                system.scheduler().scheduleOnce(LOOK_INTERVAL, look, system.executionContext());
+            }
         }, system.executionContext());
     }
 

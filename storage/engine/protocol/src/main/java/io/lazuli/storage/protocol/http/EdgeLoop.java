@@ -50,6 +50,7 @@ final class EdgeLoop extends VerticleBase {
     private final Map<HttpConnection, ClientConnection> connections = new HashMap<>();
     private final BufferBudget buffers;
     private final List<HttpServer> servers = new ArrayList<>();
+    private boolean sweeping;
     private String date = "";
     private long dateSecond = Long.MIN_VALUE;
 
@@ -65,7 +66,6 @@ final class EdgeLoop extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        vertx.setPeriodic(SWEEP_INTERVAL_MILLIS, timer -> sweep());
         return listen(edge.host(), listenPort, edge.acceptor()).onSuccess(listening -> edge.boundTo(listening.actualPort()))
                 .compose(listening -> settings().security().loopback()
                         .map(port -> listen(LoopbackPort.HOST, port.release(), edge.loopbackAcceptor()))
@@ -105,6 +105,7 @@ final class EdgeLoop extends VerticleBase {
                 DirectParts.install(connection);
                 connections.put(connection, new ClientConnection(connection, inNanos(settings.headTimeoutMillis())));
                 connection.closeHandler(closed -> connections.remove(connection));
+                sweepWhileUsed();
             }
         }).map(server -> {
             servers.add(server);
@@ -130,6 +131,20 @@ final class EdgeLoop extends VerticleBase {
                     "The headers are longer than " + settings().maxHeaderBytes() + " bytes (lazuli.http.max-headers).");
             default -> exchange.refuse(400, StorageErrorCode.INVALID_INPUT, "The request is not valid HTTP.");
         }
+    }
+
+    private void sweepWhileUsed() {
+        if (sweeping) {
+            return;
+        }
+        sweeping = true;
+        vertx.setPeriodic(SWEEP_INTERVAL_MILLIS, timer -> {
+            sweep();
+            if (connections.isEmpty() && underWay.isEmpty()) {
+                sweeping = false;
+                vertx.cancelTimer(timer);
+            }
+        });
     }
 
     private void sweep() {
