@@ -69,6 +69,7 @@ public final class Main implements Callable<Integer> {
     public static void main(String[] args) {
         NameCache.shorten();
         endWithRehearsal();
+        Thread.currentThread().setContextClassLoader(new ManifestHidingLoader());
         preload(() -> {
             ConfigFactory.defaultReferenceUnresolved();
             // The first key of a JVM needs tables that take long to compute.

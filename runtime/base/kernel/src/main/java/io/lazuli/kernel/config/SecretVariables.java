@@ -23,12 +23,14 @@ public final class SecretVariables {
      * options of the JVM can.
      */
     public static SortedSet<String> of(Config unresolved, Map<String, String> environment) {
+        Map<String, ConfigValue> secrets = resolve(unresolved, environment);
+        secrets.entrySet().removeIf(setting -> !Redactor.isSecret(setting.getKey(), setting.getValue()));
         // A resolved value does not tell which variables it came from. So a second resolution puts in marks for their values.
         Map<String, String> marks = environment.keySet().stream().collect(Collectors.toMap(name -> name, SecretVariables::mark));
-        Map<String, ConfigValue> marked = resolve(unresolved, marks);
+        Map<String, ConfigValue> marked = secrets.isEmpty() ? Map.of() : resolve(unresolved, marks);
         SortedSet<String> names = new TreeSet<>();
-        resolve(unresolved, environment).forEach((key, value) -> {
-            if (Redactor.isSecret(key, value) && marked.containsKey(key)) {
+        secrets.forEach((key, value) -> {
+            if (marked.containsKey(key)) {
                 String secret = String.valueOf(value.unwrapped());
                 String sources = String.valueOf(marked.get(key).unwrapped());
                 boolean isSearched = secret.length() >= Redactor.MIN_SEARCHED_LENGTH;

@@ -2,43 +2,19 @@ package io.lazuli.net.certificate;
 
 import io.lazuli.kernel.AddressRange;
 import io.lazuli.kernel.NodeId;
-import java.io.IOException;
-import java.math.BigInteger;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Collections;
-import java.util.Date;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
-import org.bouncycastle.asn1.ASN1OctetString;
-import org.bouncycastle.asn1.DEROctetString;
-import org.bouncycastle.asn1.x509.BasicConstraints;
-import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.asn1.x509.GeneralSubtree;
-import org.bouncycastle.asn1.x509.KeyPurposeId;
-import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.asn1.x509.NameConstraints;
-import org.bouncycastle.cert.X509v3CertificateBuilder;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
-import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.operator.OperatorCreationException;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import org.bouncycastle.util.BigIntegers;
 
 /**
  * The certificate authority (CA) of a cloud, as far as it has a key. Clients trust a root whose key was thrown away after it had
@@ -55,15 +31,10 @@ public record Issuer(Identity identity) {
     private static final Duration SERVER_BACKDATING = Duration.ofDays(30);
     /** A clock that has lost its time begins in 1970. Some libraries take the time 0 for an error. */
     private static final Instant ALWAYS = Instant.EPOCH.plusSeconds(1);
-    private static final int SERIAL_BITS = 127;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     /** @param root what clients trust */
     public record Founded(X509Certificate root, Issuer issuer) {}
-
-    private interface Extensions {
-        void addTo(X509v3CertificateBuilder certificate) throws IOException;
-    }
 
     /**
      * Makes a new CA.
@@ -72,27 +43,18 @@ public record Issuer(Identity identity) {
      * @throws IllegalArgumentException if one is neither
      */
     public static Founded found(List<String> permitted, Instant now) {
-        GeneralSubtree[] subtrees = Stream.concat(THIS_MACHINE.stream(), permitted.stream()).map(Issuer::subtree).distinct()
-                .toArray(GeneralSubtree[]::new);
-        Extensions constraints = certificate -> {
-            certificate.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
-            if (!permitted.isEmpty()) {
-                certificate.addExtension(Extension.nameConstraints, true, new NameConstraints(subtrees, null));
-            }
-        };
+        List<String> constraints =
+                permitted.isEmpty() ? List.of() : Stream.concat(THIS_MACHINE.stream(), permitted.stream()).toList();
         // Clients confuse two CAs of the same name.
         String id = HexFormat.of().toHexDigits(RANDOM.nextInt());
         X500Principal rootName = new X500Principal("CN=Lazuli root CA " + id);
         KeyPair rootKeys = PrivateKeys.generate();
         KeyPair keys = PrivateKeys.generate();
-        Signer signer = new Signer(rootName, rootKeys);
+        CertificateSigner signer = new CertificateSigner(rootName, rootKeys);
         Instant end = now.plus(AUTHORITY_LIFE);
-        X509Certificate root = signer.sign(rootName, rootKeys.getPublic(), ALWAYS, end, certificate ->
-                constraints.addTo(certificate.addExtension(Extension.basicConstraints, true, new BasicConstraints(1))));
-        X509Certificate own = signer.sign(new X500Principal("CN=Lazuli issuing CA " + id), keys.getPublic(), ALWAYS, end,
-                certificate ->
-                constraints.addTo(certificate.addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
-                        .addExtension(Extension.extendedKeyUsage, false, serverAndClient())));
+        X509Certificate root = signer.signAuthority(rootName, rootKeys.getPublic(), ALWAYS, end, constraints);
+        X509Certificate own =
+                signer.signAuthority(new X500Principal("CN=Lazuli issuing CA " + id), keys.getPublic(), ALWAYS, end, constraints);
         return new Founded(root, new Issuer(new Identity(List.of(own), keys.getPrivate())));
     }
 
@@ -110,7 +72,7 @@ public record Issuer(Identity identity) {
     public List<X509Certificate> certifyNode(NodeId node, List<String> hosts, PublicKey key, Instant end) {
         // The tools on a node's own machine call it by this name.
         List<String> names = Stream.concat(hosts.stream(), Stream.of("localhost")).toList();
-        return certify("CN=" + Certificates.NODE + ",OU=" + node.value(), names, key, ALWAYS, end, serverAndClient());
+        return certify("CN=" + Certificates.NODE + ",OU=" + node.value(), names, key, ALWAYS, end, true);
     }
 
     /** The same for one name of a server. Nodes do not take this certificate for that of a node. */
@@ -120,7 +82,7 @@ public record Issuer(Identity identity) {
         List<String> names = loopback && permits("localhost") ? List.of(host, "localhost") : List.of(host);
         KeyPair keys = PrivateKeys.generate();
         return new Identity(certify("CN=Lazuli server", names, keys.getPublic(), now.minus(SERVER_BACKDATING),
-                now.plus(SERVER_LIFE), new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth)), keys.getPrivate());
+                now.plus(SERVER_LIFE), false), keys.getPrivate());
     }
 
     /** The domains and address ranges of its constraints. Empty if it has none. */
@@ -130,10 +92,7 @@ public record Issuer(Identity identity) {
 
     /** The same of any CA's certificate. */
     public static List<String> permittedBy(X509Certificate authority) {
-        byte[] extension = authority.getExtensionValue(Extension.nameConstraints.getId());
-        GeneralSubtree[] subtrees = extension == null ? null
-                : NameConstraints.getInstance(ASN1OctetString.getInstance(extension).getOctets()).getPermittedSubtrees();
-        return subtrees == null ? List.of() : Stream.of(subtrees).map(subtree -> text(subtree.getBase())).toList();
+        return CertificateSigner.permittedBy(authority);
     }
 
     /** @param host as {@link Certificates#normalized} gives it */
@@ -146,74 +105,19 @@ public record Issuer(Identity identity) {
     }
 
     private List<X509Certificate> certify(
-            String subject, List<String> hosts, PublicKey key, Instant begin, Instant end, ExtendedKeyUsage usage) {
-        GeneralName[] names = hosts.stream().map(Certificates::normalized).distinct().map(host -> {
+            String subject, List<String> hosts, PublicKey key, Instant begin, Instant end, boolean alsoClient) {
+        List<String> names = hosts.stream().map(Certificates::normalized).distinct().toList();
+        for (String host : names) {
             if (!permits(host)) {
                 throw new IllegalArgumentException("the CA is constrained to " + String.join(", ", permitted()) + ", not "
                         + host);
             }
-            return new GeneralName(AddressRange.address(host).isPresent() ? GeneralName.iPAddress : GeneralName.dNSName, host);
-        }).toArray(GeneralName[]::new);
+        }
         X509Certificate own = identity.certificate();
-        X509Certificate issued = new Signer(own.getSubjectX500Principal(), new KeyPair(own.getPublicKey(), identity.key())).sign(
-                new X500Principal(subject), key, begin, Collections.min(List.of(end, own.getNotAfter().toInstant())),
-                certificate -> certificate.addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
-                        .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
-                        .addExtension(Extension.extendedKeyUsage, false, usage)
-                        .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names)));
+        KeyPair keys = new KeyPair(own.getPublicKey(), identity.key());
+        X509Certificate issued = new CertificateSigner(own.getSubjectX500Principal(), keys)
+                .signServer(new X500Principal(subject), key, begin, Collections.min(List.of(end, own.getNotAfter().toInstant())),
+                        names, alsoClient);
         return Stream.concat(Stream.of(issued), identity.chain().stream()).toList();
-    }
-
-    private static ExtendedKeyUsage serverAndClient() {
-        return new ExtendedKeyUsage(new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth});
-    }
-
-    private static GeneralSubtree subtree(String text) {
-        Optional<AddressRange> range = AddressRange.parse(text);
-        if (range.isEmpty()) {
-            return new GeneralSubtree(
-                    new GeneralName(GeneralName.dNSName, Certificates.normalized(text.strip().replaceFirst("^\\*?\\.", ""))));
-        }
-        // The first address, then the mask.
-        int bits = range.get().addressBytes() * Byte.SIZE;
-        BigInteger mask = BigInteger.ONE.shiftLeft(bits).subtract(BigInteger.ONE.shiftLeft(range.get().hostBits()));
-        BigInteger both = range.get().prefix().shiftLeft(range.get().hostBits() + bits).or(mask);
-        return new GeneralSubtree(new GeneralName(GeneralName.iPAddress, new DEROctetString(
-                BigIntegers.asUnsignedByteArray(2 * range.get().addressBytes(), both))));
-    }
-
-    private static String text(GeneralName subtree) {
-        if (subtree.getTagNo() != GeneralName.iPAddress) {
-            return subtree.getName().toString();
-        }
-        byte[] both = ASN1OctetString.getInstance(subtree.getName()).getOctets();
-        int length = both.length / 2;
-        try {
-            return InetAddress.getByAddress(Arrays.copyOf(both, length)).getHostAddress().replaceFirst("^(0:){2,}", "::") + "/"
-                    + new BigInteger(1, both, length, length).bitCount();
-        } catch (UnknownHostException e) {
-            throw new IllegalArgumentException("the CA has a malformed address range", e);
-        }
-    }
-
-    private record Signer(X500Principal name, KeyPair keys) {
-
-        @SuppressWarnings("JavaUtilDate") // The library takes no other type.
-        X509Certificate sign(X500Principal subject, PublicKey key, Instant begin, Instant end, Extensions extensions) {
-            try {
-                JcaX509ExtensionUtils ids = new JcaX509ExtensionUtils();
-                X509v3CertificateBuilder certificate = new JcaX509v3CertificateBuilder(
-                        name, new BigInteger(SERIAL_BITS, RANDOM).setBit(SERIAL_BITS - 1), Date.from(begin), Date.from(end),
-                        subject, key)
-                        .addExtension(Extension.subjectKeyIdentifier, false, ids.createSubjectKeyIdentifier(key))
-                        .addExtension(Extension.authorityKeyIdentifier, false,
-                        ids.createAuthorityKeyIdentifier(keys.getPublic()));
-                extensions.addTo(certificate);
-                return new JcaX509CertificateConverter().getCertificate(certificate.build(
-                        new JcaContentSignerBuilder(PrivateKeys.signatureOf(keys.getPrivate())).build(keys.getPrivate())));
-            } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
-                throw new IllegalStateException("cannot sign a certificate: " + e.getMessage(), e);
-            }
-        }
     }
 }

@@ -43,6 +43,8 @@ public final class StartArchive {
     private static final int REHEARSAL_PORT_OFFSET = 5_005;
     /** The owner's options that an archive must fit. Others may name ports and files of the real cloud. */
     private static final Pattern HEAP_OPTION = Pattern.compile("-Xm[snx].*|-XX:[+-](Use|Unlock).*");
+    /** If the node signed a certificate, each start from its archive would verify the jars of Bouncy Castle. */
+    private static final String WITHOUT_ISSUER = "-Dlazuli.tls.issuer=";
     /** It has the process id of its recorder in its name. The launcher follows the same rule. */
     private static final Pattern UNFINISHED = Pattern.compile("[a-z-]+\\.(?:aot|jsa)\\.([0-9]{1,10})(?:\\..*)?");
     private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(10);
@@ -213,7 +215,7 @@ public final class StartArchive {
         NodeLauncher launcher = NodeLauncher.shipped(Map.of(
                 "LAZULI_RECORD_OPTION", kind.recordOption + fresh,
                 "LAZULI_NODE_OPTS", Stream.of(System.getenv().getOrDefault("LAZULI_NODE_OPTS", "").split("\\s+"))
-                        .filter(HEAP_OPTION.asMatchPredicate()).collect(Collectors.joining(" ")),
+                        .filter(HEAP_OPTION.asMatchPredicate()).collect(Collectors.joining(" ", "", " " + WITHOUT_ISSUER)),
                 "LAZULI_REHEARSAL_OF", Long.toString(ProcessHandle.current().pid())));
         long timeoutMillis = background.isPresent() ? BACKGROUND_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
         List<LocalNode> nodes = new CloudStarter(cloud, background.isPresent() ? launcher.inThisSession() : launcher, line -> {})

@@ -113,7 +113,8 @@ class BackgroundRecordingTest {
         assertTrue(new BackgroundRecording(cloud).start(RECORDER, archive));
         while (true) {
             Optional<ProcessHandle> jvm = ProcessHandle.current().descendants()
-                    .filter(process -> NodeCommandLine.arguments(process).reversed().indexOf(Idle.class.getName()) == 0).findAny();
+                    .filter(process -> NodeCommandLine.arguments(process).reversed().indexOf(Idle.class.getName()) == 0)
+                    .findAny();
             if (jvm.isPresent()) {
                 return jvm.get();
             }

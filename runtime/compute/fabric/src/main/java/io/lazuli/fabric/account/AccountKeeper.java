@@ -13,8 +13,10 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.wire.WireMessage;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -96,6 +98,8 @@ public final class AccountKeeper extends AbstractBehavior<AccountKeeper.Command>
     private final Confirmations<ActorRef<AccountKeyFeed.Page>> confirmations;
     private final Purges purges;
     private final List<Waiting> waiting = new ArrayList<>();
+    /** The latest report of each edge node while loading. A new node would else not serve before its next one. */
+    private final Map<NodeId, Report> unanswered = new HashMap<>();
     private final long startedNanos;
 
     private AccountBookState book = AccountBookState.empty();
@@ -190,6 +194,8 @@ public final class AccountKeeper extends AbstractBehavior<AccountKeeper.Command>
             }
             report.copy().tell(page(report.known(), report.sentNanos()));
             answerConfirmed();
+        } else {
+            unanswered.put(report.node(), report);
         }
         return this;
     }
@@ -200,6 +206,9 @@ public final class AccountKeeper extends AbstractBehavior<AccountKeeper.Command>
             running = true;
             tickedNanos = clock.nanos();
             became(raised.state().get());
+            List<Report> reports = unanswered.values().stream().filter(report -> report.epoch() <= book.epoch()).toList();
+            unanswered.clear();
+            reports.forEach(this::onReport);
         } else {
             timers.startSingleTimer(Tick.RAISE_EPOCH, RAISE_RETRY);
         }

@@ -62,6 +62,13 @@ class AccountKeeperTest {
     }
 
     @Test
+    void aReportThatComesWhileTheKeeperLoadsIsAnswered() {
+        TestProbe<Page> edge = kit.createTestProbe();
+        keeper(settings(60_000)).tell(new Report(NODE_1, 0, AccountsKnown.NOTHING, 7, edge.getRef()));
+        assertEquals(7, edge.receiveMessage(PATIENCE).reportNanos());
+    }
+
+    @Test
     void aNewAccountIsKnownToEveryEdgeNodeWhenItIsAnswered() {
         ActorRef<Command> keeper = keeper(settings(60_000));
         AccountKeyCache one = edge(keeper, NODE_1);
