@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import picocli.CommandLine;
@@ -80,7 +79,7 @@ public final class SyncBenchmark implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException, ExecutionException {
+    public Integer call() throws IOException, InterruptedException {
         if (IntStream.of(files, saves, idleSeconds, mebibytes, checkedFiles, nodes).anyMatch(one -> one < 1)) {
             System.err.println("counts, sizes and seconds must be at least 1");
             return CommandLine.ExitCode.USAGE;
@@ -116,7 +115,7 @@ public final class SyncBenchmark implements Callable<Integer> {
         return tools;
     }
 
-    private void measurePair(SyncTool tool) throws IOException, InterruptedException, ExecutionException {
+    private void measurePair(SyncTool tool) throws IOException, InterruptedException {
         Path folders = directory.resolve("folders");
         try (CountedLink ofA = new CountedLink(); CountedLink ofB = new CountedLink()) {
             SyncPair pair = new SyncPair(tool, folders, List.of(ofA, ofB), servers);
@@ -152,6 +151,10 @@ public final class SyncBenchmark implements Callable<Integer> {
             note(tool, "check of %,d unchanged files by a new process; peak memory".formatted(checkedFiles),
                     String.format(Locale.ROOT, "%.2f s; %s", check.seconds(), SyncPair.size(check.peakBytes())));
         }
+    }
+
+    private void note(SyncTool tool, String what, SyncPair.Carried carried) {
+        note(tool, what, carried.figures());
     }
 
     private void note(SyncTool tool, String what, String figure) {

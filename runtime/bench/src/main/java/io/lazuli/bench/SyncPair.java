@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Two folders that a tool keeps equal. Each measurement changes the first, and returns its figures as text. */
+/** Two folders that a tool keeps equal. Each measurement changes the first. */
 final class SyncPair {
 
     private static final int SMALL_FILE_BYTES = 8 << 10;
@@ -43,7 +43,7 @@ final class SyncPair {
     }
 
     /** @param bytes of each link */
-    private record Carried(double seconds, List<Long> bytes) {
+    record Carried(double seconds, List<Long> bytes) {
 
         String traffic() {
             return bytes.stream().filter(count -> count > 0).map(SyncPair::size).collect(Collectors.joining(" + "));
@@ -68,13 +68,13 @@ final class SyncPair {
         awaitEqual(first);
     }
 
-    String addSmallFiles(String folder, int count) throws IOException, InterruptedException, ExecutionException {
+    Carried addSmallFiles(String folder, int count) throws IOException, InterruptedException {
         List<Path> names = SyncFiles.writeSmall(draft, count, SMALL_FILE_BYTES, folder.hashCode()).stream()
                 .map(Path.of(folder)::resolve).toList();
-        return carry(names, () -> Files.move(draft, a.resolve(folder))).figures();
+        return carry(names, () -> Files.move(draft, a.resolve(folder)));
     }
 
-    String save(int rounds) throws IOException, InterruptedException, ExecutionException {
+    String save(int rounds) throws IOException, InterruptedException {
         SplittableRandom random = new SplittableRandom(rounds);
         List<Carried> all = new ArrayList<>();
         while (all.size() < rounds) {
@@ -87,10 +87,10 @@ final class SyncPair {
     }
 
     /** Replaces the large file, as a program does that has inserted something. */
-    String putLargeFile(int mebibytes, int insertedBytes) throws IOException, InterruptedException, ExecutionException {
+    Carried putLargeFile(int mebibytes, int insertedBytes) throws IOException, InterruptedException {
         Path name = Path.of("large.bin");
         SyncFiles.writeLarge(draft, mebibytes, insertedBytes);
-        return carry(List.of(name), () -> Files.move(draft, a.resolve(name), StandardCopyOption.ATOMIC_MOVE)).figures();
+        return carry(List.of(name), () -> Files.move(draft, a.resolve(name), StandardCopyOption.ATOMIC_MOVE));
     }
 
     String idle(int seconds) throws InterruptedException {
@@ -106,7 +106,7 @@ final class SyncPair {
                 TimeUnit.NANOSECONDS.toMillis(cpuNanos() - cpuNanos), requests() - requests, size(allBytes() - bytes));
     }
 
-    private Carried carry(List<Path> names, Change change) throws IOException, InterruptedException, ExecutionException {
+    private Carried carry(List<Path> names, Change change) throws IOException, InterruptedException {
         servers.run("flush", List.of("sync", "-f", a.toString()));
         awaitQuiet();
         List<Long> before = links.stream().map(CountedLink::bytes).toList();
@@ -115,10 +115,18 @@ final class SyncPair {
         FutureTask<Long> arrival = new FutureTask<>(() -> awaitEqual(names));
         Thread.ofPlatform().daemon().start(arrival);
         tool.carry();
-        double seconds = (arrival.get() - startNanos) / 1e9;
+        double seconds = (await(arrival) - startNanos) / 1e9;
         awaitQuiet();
         return new Carried(seconds,
                 IntStream.range(0, links.size()).mapToObj(i -> links.get(i).bytes() - before.get(i)).toList());
+    }
+
+    private static long await(FutureTask<Long> arrival) throws IOException, InterruptedException {
+        try {
+            return arrival.get();
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause());
+        }
     }
 
     /**

@@ -54,7 +54,7 @@ final class Waits {
 
             case DOCUMENTS -> List::of;
 
-            case SYNC -> List::of;
+            case SYNC -> new SyncWait(side);
 
             case REQUESTS -> new RequestsWait(side);
 
