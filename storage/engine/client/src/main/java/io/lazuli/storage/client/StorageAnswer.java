@@ -1,7 +1,7 @@
 package io.lazuli.storage.client;
 
+import io.lazuli.net.client.DirectHttpClient;
 import java.net.HttpURLConnection;
-import java.net.http.HttpHeaders;
 import java.net.http.HttpResponse;
 import java.util.HashMap;
 import java.util.Locale;
@@ -15,11 +15,19 @@ public final class StorageAnswer {
     private static final Set<Integer> BUSY = Set.of(408, 429, 500, 502, 503, 504);
 
     private final int status;
-    private final HttpHeaders headers;
+    /** The first value of each, by its name in lower case. */
+    private final Map<String, String> headers;
     private final byte[] body;
 
     StorageAnswer(HttpResponse<byte[]> response) {
         this.status = response.statusCode();
+        this.headers = new HashMap<>();
+        this.body = response.body();
+        response.headers().map().forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values.getFirst()));
+    }
+
+    StorageAnswer(DirectHttpClient.Response response) {
+        this.status = response.status();
         this.headers = response.headers();
         this.body = response.body();
     }
@@ -29,16 +37,15 @@ public final class StorageAnswer {
     }
 
     public Optional<String> header(String name) {
-        return headers.firstValue(name);
+        return Optional.ofNullable(headers.get(name.toLowerCase(Locale.ROOT)));
     }
 
     /** The headers whose names begin so, by the rest of their names. All names are in lower case. */
     Map<String, String> headersAfter(String prefix) {
         Map<String, String> found = new HashMap<>();
-        headers.map().forEach((name, values) -> {
-            String lower = name.toLowerCase(Locale.ROOT);
-            if (lower.startsWith(prefix)) {
-                found.put(lower.substring(prefix.length()), values.getFirst());
+        headers.forEach((name, value) -> {
+            if (name.startsWith(prefix)) {
+                found.put(name.substring(prefix.length()), value);
             }
         });
         return found;

@@ -1,5 +1,6 @@
 package io.lazuli.storage.client;
 
+import io.lazuli.net.client.DirectHttpClient;
 import io.lazuli.net.client.HttpClients;
 import io.lazuli.net.client.Trust;
 import java.io.IOException;
@@ -33,6 +34,11 @@ public final class StorageClient implements AutoCloseable {
 
     private static final String CONTENT_LENGTH = "Content-Length";
 
+    /** One try. It is empty if it was given up. */
+    private interface Attempt {
+        Optional<StorageAnswer> at(String endpoint) throws IOException, InterruptedException;
+    }
+
     private final List<String> endpoints;
     private final Credential credential;
     private final Duration connectTimeout;
@@ -42,6 +48,8 @@ public final class StorageClient implements AutoCloseable {
     private final ReentrantLock making = new ReentrantLock();
     /** Made for the first request, because many role hosts never send one. */
     private volatile HttpClient http;
+    /** Null unless it is {@link #onCallingThreads}. */
+    private DirectHttpClient direct;
     private volatile int preferred;
     /** Whose connections it uses. */
     private StorageClient owner = this;
@@ -67,6 +75,17 @@ public final class StorageClient implements AutoCloseable {
         return this;
     }
 
+    /**
+     * Makes each request cheaper, but for those that pass a proxy, stream their body or can be given up. To be called after
+     * {@link #trusting} and before the first request.
+     */
+    public StorageClient onCallingThreads() {
+        if (endpoints.stream().map(URI::create).allMatch(DirectHttpClient::reaches)) {
+            direct = new DirectHttpClient(trust, connectTimeout, maxAnswerBytes);
+        }
+        return this;
+    }
+
     /** A client with another credential, which shares the connections of this one and needs no closing. */
     public StorageClient signedBy(Credential other) {
         StorageClient client = new StorageClient(endpoints, other, connectTimeout, maxAnswerBytes, executor);
@@ -82,33 +101,32 @@ public final class StorageClient implements AutoCloseable {
      */
     public StorageAnswer send(StorageRequest request, Duration timeout, Retries retries)
             throws IOException, InterruptedException {
-        return send(request, timeout, retries, new CompletableFuture<>()).orElseThrow();
+        return send(endpoint -> request, timeout, retries);
     }
 
     /** The same, but empty if {@code givenUp} is completed before there is an answer. */
     public Optional<StorageAnswer> send(
             StorageRequest request, Duration timeout, Retries retries, CompletableFuture<?> givenUp)
             throws IOException, InterruptedException {
-        return tryInTurn(endpoint -> request, timeout, retries, givenUp);
+        return tryInTurn(endpoint -> exchange(httpRequest(endpoint, request, timeout), timeout, givenUp), retries, givenUp);
     }
 
     /** As the first, for a request that names the endpoint to which it goes, as a copy within the service does. */
     public StorageAnswer send(Function<String, StorageRequest> requestAt, Duration timeout, Retries retries)
             throws IOException, InterruptedException {
-        return tryInTurn(requestAt, timeout, retries, new CompletableFuture<>()).orElseThrow();
+        return tryInTurn(endpoint -> exchange(endpoint, requestAt.apply(endpoint), timeout), retries, new CompletableFuture<>())
+                .orElseThrow();
     }
 
-    private Optional<StorageAnswer> tryInTurn(
-            Function<String, StorageRequest> requestAt, Duration timeout, Retries retries, CompletableFuture<?> givenUp)
+    private Optional<StorageAnswer> tryInTurn(Attempt attempt, Retries retries, CompletableFuture<?> givenUp)
             throws IOException, InterruptedException {
         long firstNanos = System.nanoTime();
         int endpoint = preferred;
         for (int tries = 1; !givenUp.isDone(); tries++) {
             boolean last = !retries.allowsAnother(tries, Duration.ofNanos(System.nanoTime() - firstNanos));
             int next = (endpoint + 1) % endpoints.size();
-            String url = endpoints.get(endpoint);
             try {
-                Optional<StorageAnswer> answer = exchange(signed(url, requestAt.apply(url), timeout), timeout, givenUp);
+                Optional<StorageAnswer> answer = attempt.at(endpoints.get(endpoint));
                 if (last || answer.filter(retries.repeated().or(credential::learnsFrom)).isEmpty()) {
                     return answer;
                 }
@@ -137,13 +155,17 @@ public final class StorageClient implements AutoCloseable {
         }
     }
 
-    private HttpRequest signed(String endpoint, StorageRequest request, Duration timeout) {
+    private Credential.Signed signed(String endpoint, StorageRequest request) {
         Map<String, String> headers = new HashMap<>(request.headers());
         headers.put("x-ms-version", VERSION);
         if (request.body().contentLength() > 0) {
             headers.put(CONTENT_LENGTH, Long.toString(request.body().contentLength()));
         }
-        Credential.Signed signed = credential.sign(request.method(), URI.create(endpoint + request.resource()), headers);
+        return credential.sign(request.method(), URI.create(endpoint + request.resource()), headers);
+    }
+
+    private HttpRequest httpRequest(String endpoint, StorageRequest request, Duration timeout) {
+        Credential.Signed signed = signed(endpoint, request);
         HttpRequest.Builder builder =
                 HttpRequest.newBuilder(signed.uri()).timeout(timeout).method(request.method(), request.body());
         signed.headers().forEach((name, value) -> {
@@ -153,6 +175,16 @@ public final class StorageClient implements AutoCloseable {
             }
         });
         return builder.build();
+    }
+
+    private Optional<StorageAnswer> exchange(String endpoint, StorageRequest request, Duration timeout)
+            throws IOException, InterruptedException {
+        if (owner.direct == null || !(request.body() instanceof ArrayBody(byte[] bytes, int lengthBytes))) {
+            return exchange(httpRequest(endpoint, request, timeout), timeout, new CompletableFuture<>());
+        }
+        Credential.Signed signed = signed(endpoint, request);
+        return Optional.of(new StorageAnswer(owner.direct.send(
+                new DirectHttpClient.Request(request.method(), signed.uri(), signed.headers(), bytes, lengthBytes), timeout)));
     }
 
     /** The request's own timeout ends with the headers of the answer, so the body is watched here. */
@@ -206,6 +238,9 @@ public final class StorageClient implements AutoCloseable {
     /** Ends the connections, and the requests under way. */
     @Override
     public void close() {
+        if (direct != null) {
+            direct.close();
+        }
         if (http != null) {
             http.shutdownNow();
         }

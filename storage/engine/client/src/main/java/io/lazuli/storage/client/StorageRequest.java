@@ -1,7 +1,6 @@
 package io.lazuli.storage.client;
 
 import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -18,7 +17,7 @@ public record StorageRequest(String method, String resource, Map<String, String>
 
     /** Without headers and body. */
     public static StorageRequest of(String method, String resource) {
-        return new StorageRequest(method, resource, Map.of(), BodyPublishers.noBody());
+        return new StorageRequest(method, resource, Map.of(), ArrayBody.EMPTY);
     }
 
     /** With one more header. */
@@ -30,6 +29,6 @@ public record StorageRequest(String method, String resource, Map<String, String>
 
     /** With the first bytes of the array as its body. They are not copied. */
     public StorageRequest withBody(byte[] bytes, int lengthBytes) {
-        return new StorageRequest(method, resource, headers, BodyPublishers.ofByteArray(bytes, 0, lengthBytes));
+        return new StorageRequest(method, resource, headers, new ArrayBody(bytes, lengthBytes));
     }
 }

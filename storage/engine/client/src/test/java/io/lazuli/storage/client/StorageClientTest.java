@@ -136,12 +136,12 @@ class StorageClientTest {
         assertTrue(URLDecoder.decode(query, UTF_8).endsWith("&sig=" + Base64.getEncoder().encodeToString(expected)), query);
     }
 
-    private static StorageClient client(String... endpoints) {
+    StorageClient client(String... endpoints) {
         return new StorageClient(List.of(endpoints), Credential.signature(() -> "sig=x"), TIMEOUT, MAX_ANSWER_BYTES);
     }
 
     /** An endpoint that answers with this status. */
-    private String url(String status) {
+    String url(String status) {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/" + status;
     }
 
