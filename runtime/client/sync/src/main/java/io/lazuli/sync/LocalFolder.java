@@ -4,7 +4,6 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
@@ -20,7 +19,6 @@ import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,7 +34,6 @@ final class LocalFolder {
 
     private static final System.Logger LOG = System.getLogger(LocalFolder.class.getName());
     private static final boolean UTF8_NAMES = System.getProperty("sun.jnu.encoding", "UTF-8").equalsIgnoreCase("UTF-8");
-    private static final int BUFFER_BYTES = 256 << 10;
     private static final int TYPE_BITS = 0170000;
     private static final int REGULAR = 0100000;
     private static final int DIRECTORY = 0040000;
@@ -103,7 +100,7 @@ final class LocalFolder {
         }
         try {
             for (String ancestor : SyncPaths.ancestors(name)) {
-                Local above = stat(path(ancestor));
+                Local above = statLikelyFolder(path(ancestor));
                 if (!(above instanceof Local.Folder)) {
                     return above instanceof Local.Blocked no ? new Local.Blocked(ancestor + ": " + no.reason())
                             : new Local.Absent();
@@ -119,6 +116,17 @@ final class LocalFolder {
         } catch (IOException | InvalidPathException e) {
             return new Local.Blocked(reason(e));
         }
+    }
+
+    /** The topmost step of an absent name that is absent too. */
+    String firstAbsentStep(String absent) {
+        String parent = SyncPaths.bare(SyncPaths.parent(absent));
+        return !parent.isEmpty() && look(parent) instanceof Local.Absent ? firstAbsentStep(parent) : SyncPaths.bare(absent);
+    }
+
+    /** As {@link #stat}, but cheaper for a folder, which needs no fingerprint. */
+    Local statLikelyFolder(Path path) {
+        return FolderTraits.isUnix(path) && Files.isDirectory(path, NOFOLLOW_LINKS) ? new Local.Folder(false) : stat(path);
     }
 
     /** For a path whose folders are known to be no links. */
@@ -185,13 +193,25 @@ final class LocalFolder {
         for (Path step = existing; !step.equals(root); step = step.getParent()) {
             String part = step.getFileName().toString();
             Path parent = step.getParent();
-            boolean inDoubt = ignoresCase || SyncPaths.otherSpellings(part).stream().filter(other -> flaw(other).isEmpty())
-                    .anyMatch(other -> Files.exists(parent.resolve(other), NOFOLLOW_LINKS));
-            if (inDoubt && !listed.test(step) && list(parent, part::equals, 1).isEmpty()) {
+            if ((ignoresCase || findsOtherSpelling(parent, part)) && !listed.test(step)
+                    && list(parent, part::equals, 1).isEmpty()) {
                 return false;
             }
         }
         return true;
+    }
+
+    /**
+     * Java answers without an exception only if it may follow links. So a dangling link is taken to be spelled as asked, and is
+     * reported.
+     */
+    private static boolean findsOtherSpelling(Path parent, String part) {
+        for (String other : SyncPaths.otherSpellings(part)) {
+            if (flaw(other).isEmpty() && Files.exists(parent.resolve(other))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -272,13 +292,7 @@ final class LocalFolder {
 
     /** Of the bytes that the file has now, in hex. */
     static String sha256(FileChannel file) throws IOException {
-        MessageDigest digest = digest();
-        long length = file.size();
-        ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(length, BUFFER_BYTES));
-        for (long at = 0; at < length && file.read(buffer.clear(), at) >= 0; at += buffer.limit()) {
-            digest.update(buffer.flip());
-        }
-        return HexFormat.of().formatHex(digest.digest());
+        return new FileDigest(file).finish();
     }
 
     static MessageDigest digest() {

@@ -230,7 +230,7 @@ final class LocalWriter {
     synchronized void makeFolder(String name) throws IOException {
         for (String step : SyncPaths.steps(name)) {
             Path path = folder.path(step);
-            Local found = folder.stat(path);
+            Local found = folder.statLikelyFolder(path);
             if (found instanceof Local.Blocked blocked) {
                 throw new IOException(step + ": " + blocked.reason());
             }

@@ -194,17 +194,17 @@ final class Planner {
     /** The file system has the last word on which names are one. */
     private Optional<String> takenOtherwise(Job job) {
         return (job.action() != Action.FETCH && job.action() != Action.FETCH_FOLDER) || !(job.local() instanceof Local.Absent)
-                ? Optional.empty() : SyncPaths.steps(job.name()).stream().filter(folder::isTakenOtherwise).findFirst()
+                ? Optional.empty() : Optional.of(folder.firstAbsentStep(job.name())).filter(folder::isTakenOtherwise)
                         .map(step -> "this file system has another spelling of " + step + ", and cannot hold both");
     }
 
     private boolean isLeaving(String name) {
-        return queue.get(name).filter(task -> task.action() == Action.DELETE_LOCAL).isPresent();
+        return queue.has(name, Action.DELETE_LOCAL);
     }
 
     private Optional<String> fileAbove(Job job) {
         return job.entry().remote().isPresent() ? Optional.empty() : SyncPaths.ancestors(job.name()).stream()
-                .filter(above -> records.get(above).remoteIs(Remote.Kind.FILE)).findFirst()
+                .filter(records::hasRemoteFile).findFirst()
                 .map(above -> "the container has a file " + above);
     }
 
@@ -213,7 +213,8 @@ final class Planner {
         String name = job.name();
         boolean onlyHere = job.entry().remote().isEmpty();
         List<String> others = new ArrayList<>(running);
-        SyncPaths.steps(name).forEach(step -> records.spelling(step)
+        List<String> steps = records.mayHaveTwin(name) ? SyncPaths.steps(name) : SyncPaths.ancestors(name);
+        steps.forEach(step -> records.spelling(step)
                 .or(() -> queue.oldestSpelling(step, Action.FETCH))
                 .or(() -> onlyHere ? queue.oldestSpelling(step, Action.SEND) : Optional.empty()).ifPresent(others::add));
         return others.stream().filter(other -> SyncPaths.clash(name, other)).findFirst()

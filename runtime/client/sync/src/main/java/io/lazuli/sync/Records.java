@@ -142,9 +142,9 @@ final class Records {
         return database.all(moves + "n.name = ?1 union all " + moves + "n.source = ?1 union all " + """
                 select o.name, n.name, 0 from entries o cross join agenda a cross join entries n
                 where o.fold = ?2 and o.base_etag is not null and o.etag is null and a.action in ('FETCH', 'FETCH_FOLDER')
-                    and a.fold = ?2 and n.name = a.name and n.base_etag is null and ?1 in (o.name, n.name) limit ?3""",
-                row -> new Rename(row.getString(1), row.getString(2), row.getBoolean(3)), name, SyncPaths.fold(name),
-                MAX_CANDIDATES);
+                    and a.fold = ?2 and n.name = a.name and n.base_etag is null and ?1 in (o.name, n.name) limit\s"""
+                + MAX_CANDIDATES,
+                row -> new Rename(row.getString(1), row.getString(2), row.getBoolean(3)), name, SyncPaths.fold(name));
     }
 
     /** A file or folder was renamed here as in the cloud. The bases go along whose blobs have left the old name. */
@@ -182,14 +182,18 @@ final class Records {
         return database.has("select 1 from entries where name in (?1, ?1 || '/') and kind = 'FOLDER'", SyncPaths.bare(folder));
     }
 
+    boolean hasRemoteFile(String name) {
+        return database.has("select 1 from entries where name = ? and kind = 'FILE' and etag is not null", name);
+    }
+
     boolean hasRemoteBelow(String name) {
         return database.has("select 1 from entries where name" + BEGINS + " and etag is not null", name + "/");
     }
 
     /** Whether this file, or something in this folder, has a base. */
     boolean isSynced(String bare) {
-        return get(bare).base().isPresent()
-                || database.has("select 1 from entries where name" + BEGINS + " and base_etag is not null", bare + "/");
+        String query = "select 1 from entries where base_etag is not null and name";
+        return database.has(query + " = ?2 union all " + query + BEGINS, bare + "/", bare);
     }
 
     /** Whether a synced file below this folder is not about to be deleted. */
@@ -201,7 +205,15 @@ final class Records {
     Optional<String> spelling(String bare) {
         String query = "select name from entries where base_etag is not null and" + STAYS + " and fold";
         String fold = SyncPaths.fold(bare);
-        return database.text(query + " = ?", fold).or(() -> database.text(query + BEGINS, fold + "/"));
+        return database.text(query + " = ?2 union all " + query + BEGINS, fold + "/", fold);
+    }
+
+    /** False if no other name that is synced or about to travel is this one or lies in it, whatever the spelling. */
+    boolean mayHaveTwin(String name) {
+        String others = " and name <> ?2 and fold between ?1 and ?1 || '/' || x'ff'";
+        return database.has("select 1 from entries where base_etag is not null" + others
+                + " union all select 1 from agenda where action = 'FETCH'" + others
+                + " union all select 1 from agenda where action = 'SEND'" + others, SyncPaths.fold(SyncPaths.bare(name)), name);
     }
 
     /** The names under which this very file is synced, with this length. */
@@ -213,6 +225,9 @@ final class Records {
 
     /** Blobs that have these bytes. Those with this time come first, since a rename keeps it. */
     List<Entry> withContent(String sha256, Instant modified) {
+        if (!database.has("select 1 from entries where sha256 = ?", sha256)) {
+            return List.of();
+        }
         String query = SELECT + "where sha256 = ? and base_etag = etag and kind = 'FILE' ";
         String limit = " limit " + MAX_CANDIDATES;
         List<Entry> renamed = database.all(query + "and agreed_modified = ?" + limit, Records::entry, sha256, nanos(modified));

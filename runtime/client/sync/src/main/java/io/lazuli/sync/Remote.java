@@ -68,6 +68,11 @@ public interface Remote {
         void run() throws IOException;
     }
 
+    /** Learns that the bytes before a position will not change any more. Calls do not overlap, and end with the download. */
+    interface Progress {
+        void reached(long position) throws IOException;
+    }
+
     /** Names account, container and prefix, without a secret. A folder is bound to this text. */
     String address();
 
@@ -89,8 +94,9 @@ public interface Remote {
      * try. It writes nothing unless the result is of the kind FILE.
      *
      * @param similar a local file that may have some of the blocks; it may change, so each block is verified as it is used
+     * @param progress need not be told of all bytes
      */
-    Blob download(String name, String etag, Optional<FileChannel> similar, FileChannel target)
+    Blob download(String name, String etag, Optional<FileChannel> similar, FileChannel target, Progress progress)
             throws RemoteException, IOException;
 
     /**

@@ -93,7 +93,7 @@ final class RenamePlanner {
             return Optional.empty();
         }
         String name = job.name();
-        return SyncPaths.steps(name).stream().filter(step -> folder.look(step) instanceof Local.Absent).findFirst()
+        return Optional.of(folder.firstAbsentStep(name))
                 .filter(records::isSynced).flatMap(step -> {
                     boolean isFolder = !step.equals(name) || job.action() == Action.FETCH_FOLDER;
                     return folder.twins(step).stream().filter(twin -> isOfKind(folder.look(twin), isFolder))

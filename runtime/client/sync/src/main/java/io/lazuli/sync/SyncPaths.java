@@ -69,6 +69,9 @@ final class SyncPaths {
 
     /** The same for names that differ only in case or Unicode form. No letter becomes two, so a sharp s is not "ss". */
     static String fold(String name) {
+        if (isAscii(name)) {
+            return name.toLowerCase(Locale.ROOT);
+        }
         return Normalizer.normalize(mapLetters(Normalizer.normalize(name, Normalizer.Form.NFD),
                 letter -> letter == DOTLESS_I ? letter : Character.toLowerCase(Character.toUpperCase(letter))),
                 Normalizer.Form.NFD);
@@ -76,9 +79,18 @@ final class SyncPaths {
 
     /** A file system that ignores case or Unicode form finds a file under one of these too. */
     static List<String> otherSpellings(String part) {
+        if (isAscii(part)) {
+            String upper = part.toUpperCase(Locale.ROOT);
+            String other = upper.equals(part) ? part.toLowerCase(Locale.ROOT) : upper;
+            return other.equals(part) ? List.of() : List.of(other);
+        }
         return Stream.of(mapLetters(part, Character::toUpperCase), part.toLowerCase(Locale.ROOT),
                         Normalizer.normalize(part, Normalizer.Form.NFC), Normalizer.normalize(part, Normalizer.Form.NFD))
                 .filter(other -> !other.equals(part)).distinct().toList();
+    }
+
+    private static boolean isAscii(String text) {
+        return text.getBytes(UTF_8).length == text.length();
     }
 
     private static String mapLetters(String text, IntUnaryOperator mapping) {

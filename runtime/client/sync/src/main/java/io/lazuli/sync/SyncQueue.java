@@ -103,8 +103,9 @@ final class SyncQueue {
         database.run("delete from agenda where name" + BEGINS + " and lane = 'REPORTED'", prefix);
     }
 
+    /** SQLite compiles a statement again whenever its limit is bound, so each of the few limits has a statement. */
     List<Task> due(Lane lane, long now, int limit) {
-        return database.all(SELECT + "where lane = ? and due <= ? order by due limit ?", SyncQueue::task, lane, now, limit);
+        return database.all(SELECT + "where lane = ? and due <= ? order by due limit " + limit, SyncQueue::task, lane, now);
     }
 
     long nextDue(Lane lane) {
@@ -143,6 +144,10 @@ final class SyncQueue {
 
     boolean has(Lane lane) {
         return database.has("select 1 from agenda where lane = ?", lane);
+    }
+
+    boolean has(String name, Action action) {
+        return database.has("select 1 from agenda where name = ? and +action = ?", name, action);
     }
 
     boolean hasPending() {

@@ -126,8 +126,7 @@ final class Transfers {
             if (fingerprint.length() >= FileFingerprint.LARGE && !fingerprint.isWeak()
                     && records.withLength(fingerprint.length(), Optional.empty()).isEmpty()) {
                 // No synced file can have these bytes, so the upload need not wait for their hash. With a weak fingerprint it
-                // must,
-                // since only a hash before and one after it show an edit in between.
+                // must, since only a hash before and one after it show an edit in between.
                 threads.execute(hash);
                 return upload(job, file, hash);
             }
@@ -226,29 +225,32 @@ final class Transfers {
         Path draft = writer.draft(job.name(), job.length());
         boolean resumable = false;
         try (FileChannel target = FileChannel.open(draft, CREATE, READ, WRITE); FileChannel similar = similar(job)) {
-            Remote.Blob blob = remote.download(job.name(), entry.etag().orElseThrow(), Optional.ofNullable(similar), target);
+            FileDigest digest = new FileDigest(target);
+            Remote.Blob blob = remote.download(
+                    job.name(), entry.etag().orElseThrow(), Optional.ofNullable(similar), target, digest::advanceTo);
             if (blob.kind() != Remote.Kind.FILE) {
                 return noFile(job, blob);
             }
             if (target.size() != blob.length()) {
                 throw new IOException("the download has " + target.size() + " bytes instead of " + blob.length());
             }
-            return merge(job, blob, localHash, draft, target);
+            return merge(job, blob, localHash, draft, target, digest);
         } catch (RemoteException e) {
             resumable = large && e.reason() == RemoteException.Reason.UNREACHABLE;
             throw e;
         } finally {
-            if (!resumable && !Thread.currentThread().isInterrupted()) {
+            if (!resumable && !Thread.currentThread().isInterrupted() && Files.exists(draft)) {
                 Files.deleteIfExists(draft);
             }
         }
     }
 
-    private Outcome merge(Job job, Remote.Blob blob, Optional<String> localHash, Path draft, FileChannel target)
+    private Outcome merge(
+            Job job, Remote.Blob blob, Optional<String> localHash, Path draft, FileChannel target, FileDigest digest)
             throws IOException, RemoteException {
         String name = job.name();
         Optional<Base> base = job.entry().fileBase();
-        FutureTask<String> hash = new FutureTask<>(() -> LocalFolder.sha256(target));
+        FutureTask<String> hash = new FutureTask<>(digest::finish);
         if (blob.length() >= FileFingerprint.LARGE) {
             threads.execute(hash);
             target.force(false);
@@ -333,7 +335,7 @@ final class Transfers {
     /** The file that the blob seems to be a copy of, or else the one that it replaces; null if there is none. */
     private FileChannel similar(Job job) throws RemoteException {
         Optional<String> name = job.fingerprint().map(fingerprint -> job.name());
-        if (records.withLength(job.length(), Optional.empty()).isPresent()) {
+        if (job.length() >= FileFingerprint.LARGE && records.withLength(job.length(), Optional.empty()).isPresent()) {
             name = remote.stat(job.name()).flatMap(blob -> records.withLength(job.length(), Optional.of(blob.md5())))
                     .or(() -> job.fingerprint().map(fingerprint -> job.name()));
         }

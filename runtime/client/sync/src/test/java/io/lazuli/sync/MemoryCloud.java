@@ -209,7 +209,7 @@ final class MemoryCloud {
         }
 
         @Override
-        public Blob download(String name, String etag, Optional<FileChannel> similar, FileChannel target)
+        public Blob download(String name, String etag, Optional<FileChannel> similar, FileChannel target, Progress progress)
                 throws RemoteException, IOException {
             Stored stored = call("download", name, () -> require(name, Optional.of(etag)));
             if (similar.isPresent() && similar.get().size() == stored.bytes().length) {
@@ -218,7 +218,10 @@ final class MemoryCloud {
             if (target.size() > 0) {
                 hook.at("resume", name);
             }
-            target.truncate(0).write(ByteBuffer.wrap(stored.bytes()), 0);
+            int half = stored.bytes().length / 2;
+            target.truncate(0).write(ByteBuffer.allocate(stored.bytes().length).put(0, stored.bytes(), 0, half), 0);
+            progress.reached(half);
+            target.write(ByteBuffer.wrap(stored.bytes()).position(half), half);
             hook.at("written", name);
             return stored.blob();
         }

@@ -39,6 +39,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +75,8 @@ class HttpRemoteTest {
     private static String container;
 
     private final Line line = new Line();
+    /** The first bytes of the target, each time that a download has called them final. */
+    private final List<byte[]> reported = new ArrayList<>();
     @AutoClose
     private final Connection connection = connect("", container);
     private final Remote remote = new HttpRemote(connection);
@@ -240,6 +244,14 @@ class HttpRemoteTest {
         assertArrayEquals(file, resume("disk", upload("disk", Optional.of(etag), file).etag(), null));
     }
 
+    @Test
+    void aLongDownloadReportsOnlyBytesThatHaveArrived() throws Exception {
+        byte[] bytes = random(12, 36 * MIB);
+        assertArrayEquals(bytes, download("long", upload("long", NEW, bytes).etag(), null));
+        assertFalse(reported.isEmpty());
+        reported.forEach(first -> assertArrayEquals(Arrays.copyOf(bytes, first.length), first));
+    }
+
     /** Page blobs are always copied in the background. */
     @Test
     void aCopyInTheBackgroundIsAwaitedAndIncompleteUntilThen() throws Exception {
@@ -372,7 +384,8 @@ class HttpRemoteTest {
     private byte[] resume(String name, String etag, byte[] similar) throws Exception {
         try (FileChannel old = similar == null ? null : FileChannel.open(Files.write(files.resolve("similar"), similar));
                 FileChannel target = FileChannel.open(files.resolve("target"), CREATE, READ, WRITE)) {
-            remote.download(name, etag, Optional.ofNullable(old), target);
+            remote.download(name, etag, Optional.ofNullable(old), target,
+                    position -> reported.add(Arrays.copyOf(Files.readAllBytes(files.resolve("target")), (int) position)));
         }
         return Files.readAllBytes(files.resolve("target"));
     }

@@ -42,13 +42,13 @@ public final class Connection implements AutoCloseable {
     private record Route(Access access, StorageClient owner, StorageClient client, long madeNanos) {}
 
     /** The cloud's time at an instant of this machine. */
-    private record Reading(Instant cloudTime, long nanos) {}
+    private record Reading(String httpDate, long nanos) {}
 
     private final RemoteLocation location;
     private final Supplier<Optional<Access>> finder;
     private final AtomicBoolean doubted = new AtomicBoolean();
     private volatile Route route;
-    private volatile Reading reading = new Reading(Instant.EPOCH, System.nanoTime());
+    private volatile Reading reading = new Reading("", System.nanoTime());
 
     /** @param finder gives what would work now, or nothing if it cannot tell */
     public Connection(RemoteLocation location, Access access, Supplier<Optional<Access>> finder) {
@@ -58,8 +58,8 @@ public final class Connection implements AutoCloseable {
     }
 
     private static Route routeOf(Access access) {
-        StorageClient client = new StorageClient(
-                access.containerUrls(), access.credential(), CONNECT_TIMEOUT, MAX_ANSWER_BYTES).trusting(access.trust());
+        StorageClient client = new StorageClient(access.containerUrls(), access.credential(), CONNECT_TIMEOUT, MAX_ANSWER_BYTES)
+                .trusting(access.trust()).onCallingThreads();
         return new Route(access, client, client, System.nanoTime());
     }
 
@@ -86,8 +86,7 @@ public final class Connection implements AutoCloseable {
             if (answer.isFaultOfService() || Refusals.isOfCredential(answer)) {
                 doubted.set(true);
             }
-            HttpDates.parse(answer.header("Date").orElse(""))
-                    .ifPresent(millis -> reading = new Reading(Instant.ofEpochMilli(millis), System.nanoTime()));
+            answer.header("Date").ifPresent(date -> reading = new Reading(date, System.nanoTime()));
             return answer;
         } catch (IOException e) {
             doubted.set(true);
@@ -163,7 +162,7 @@ public final class Connection implements AutoCloseable {
     /** By the last answer, so that this machine's clock does not matter. */
     Instant cloudTime() {
         Reading last = reading;
-        return last.cloudTime().plusNanos(System.nanoTime() - last.nanos());
+        return Instant.ofEpochMilli(HttpDates.parse(last.httpDate()).orElse(0)).plusNanos(System.nanoTime() - last.nanos());
     }
 
     @Override

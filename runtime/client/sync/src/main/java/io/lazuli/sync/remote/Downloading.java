@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** One blob on its way down, into a file that may have what an earlier try has left. Every request names the ETag. */
-record Downloading(Connection cloud, String name, String etag, FileChannel target) {
+record Downloading(Connection cloud, String name, String etag, FileChannel target, Remote.Progress progress) {
 
     private static final int RANGE_BYTES = 2 << 20;
     /** After so many bytes the progress is written down. */
@@ -64,23 +64,31 @@ record Downloading(Connection cloud, String name, String etag, FileChannel targe
         }
     }
 
+    /** While one stretch arrives, the one before it is synced to disk and reported. */
     private void byRanges(long from, long lengthBytes) throws RemoteException, IOException {
-        try (TransferPipeline pipeline = new TransferPipeline()) {
+        try (TransferPipeline arrived = new TransferPipeline(); TransferPipeline pipeline = new TransferPipeline()) {
             long notedAt = from;
             for (long next = from; next < lengthBytes; next += RANGE_BYTES) {
-                if (next - notedAt >= NOTED_BYTES) {
-                    pipeline.await();
-                    target.force(false);
-                    byte[] note = (etag + " " + next + "\n").getBytes(StandardCharsets.US_ASCII);
-                    ContentChunker.write(target, lengthBytes, note, 0, note.length);
-                    notedAt = next;
-                }
                 long offset = next;
+                if (offset - notedAt >= NOTED_BYTES) {
+                    pipeline.await();
+                    arrived.await();
+                    arrived.add(0, () -> note(offset, lengthBytes));
+                    arrived.add(0, () -> progress.reached(offset));
+                    notedAt = offset;
+                }
                 int size = (int) Math.min(RANGE_BYTES, lengthBytes - offset);
                 pipeline.add(size, () -> ContentChunker.write(target, offset, range(offset, size), 0, size));
             }
             pipeline.await();
+            arrived.await();
         }
+    }
+
+    private void note(long writtenBytes, long lengthBytes) throws IOException {
+        target.force(false);
+        byte[] note = (etag + " " + writtenBytes + "\n").getBytes(StandardCharsets.US_ASCII);
+        ContentChunker.write(target, lengthBytes, note, 0, note.length);
     }
 
     /**

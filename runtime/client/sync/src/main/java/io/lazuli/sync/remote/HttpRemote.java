@@ -146,9 +146,9 @@ public record HttpRemote(Connection cloud) implements Remote {
     }
 
     @Override
-    public Blob download(String name, String etag, Optional<FileChannel> similar, FileChannel target)
+    public Blob download(String name, String etag, Optional<FileChannel> similar, FileChannel target, Progress progress)
             throws RemoteException, IOException {
-        return new Downloading(cloud, name, etag, target).run(similar);
+        return new Downloading(cloud, name, etag, target, progress).run(similar);
     }
 
     @Override
