@@ -98,6 +98,7 @@
     <ecj.version>3.42.0</ecj.version>
     <metro.version>4.0.3</metro.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <httpcore.version>5.4.4</httpcore.version>
     <sqlite.version>3.53.4.0</sqlite.version>
     <jackson.version>2.23.0</jackson.version>
     <typesafe-config.version>1.4.9</typesafe-config.version>
@@ -203,6 +204,7 @@
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-grpc-server</artifactId><version>${vertx.version}</version>
         <exclusions><exclusion><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
+      <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId><version>${httpcore.version}</version></dependency>
       <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>${sqlite.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
 /** The names that are left alone on both sides. The last pattern that matches decides, and a folder takes all below it along. */
-record Ignores(List<String> lines, List<IgnoreRule> rules) {
+final class Ignores {
 
     static final String FILE = ".syncignore";
 
@@ -19,6 +19,16 @@ record Ignores(List<String> lines, List<IgnoreRule> rules) {
     private static final List<String> DEFAULTS = List.of("*~", ".*.sw[a-px]", ".#*", "\\#*#", "~$*", "~*.tmp", ".~lock.*#",
             ".goutputstream-*", "*.kate-swp", "*___jb_tmp___", "*___jb_old___", "*.crdownload", "*.part", ".DS_Store",
             "Thumbs.db", "/.Trash-*/", "/.Trashes/", "/.Spotlight-V100/", "/.fseventsd/", "/lost+found/");
+
+    private final List<String> lines;
+    private final List<IgnoreRule> rules;
+    /** A folder that is known not to be ignored. Most names follow another of the same folder. */
+    private volatile String admittedFolder = "";
+
+    private Ignores(List<String> lines, List<IgnoreRule> rules) {
+        this.lines = lines;
+        this.rules = rules;
+    }
 
     /** A file of patterns that cannot be read is an error, since without it private files would be sent. */
     static Ignores read(Path root, List<String> more) throws IOException {
@@ -42,9 +52,14 @@ record Ignores(List<String> lines, List<IgnoreRule> rules) {
         return new Ignores(lines, lines.reversed().stream().flatMap(line -> IgnoreRule.parse(line, 0, steps).stream()).toList());
     }
 
+    List<String> lines() {
+        return lines;
+    }
+
     boolean has(String name, boolean folder) {
         List<String> parts = List.of(SyncPaths.bare(name).split("/", -1));
-        for (int depth = 1; depth <= parts.size(); depth++) {
+        String parent = SyncPaths.parent(name);
+        for (int depth = parent.equals(admittedFolder) ? parts.size() : 1; depth <= parts.size(); depth++) {
             for (IgnoreRule rule : rules) {
                 if (rule.matches(parts.subList(0, depth), folder || depth < parts.size())) {
                     if (!rule.negated()) {
@@ -54,6 +69,7 @@ record Ignores(List<String> lines, List<IgnoreRule> rules) {
                 }
             }
         }
+        admittedFolder = parent;
         return false;
     }
 }

@@ -20,7 +20,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
-/** One connection of a {@link DirectHttpClient}. One thread uses it at a time. Any thread may close it, and so does an interrupt. */
+/** One connection of a {@link DirectHttpClient}. One thread uses it at a time. Any thread, or an interrupt, may close it. */
 final class DirectConnection {
 
     private static final System.Logger LOG = System.getLogger(DirectConnection.class.getName());
@@ -88,12 +88,28 @@ final class DirectConnection {
 
     Response exchange(Request request, int maxBodyBytes) throws IOException {
         progressed = false;
+        try {
+            write(request);
+        } catch (IOException broken) {
+            // A server may refuse a request by its head, and hang up without reading the body.
+            try {
+                return reader.read(request.method(), maxBodyBytes);
+            } catch (IOException unanswered) {
+                LOG.log(System.Logger.Level.DEBUG, "a request that could not be written has no answer", unanswered);
+                throw broken;
+            } finally {
+                close();
+            }
+        }
+        return reader.read(request.method(), maxBodyBytes);
+    }
+
+    private void write(Request request) throws IOException {
         out.write(head(request).getBytes(StandardCharsets.ISO_8859_1));
         for (int at = 0; at < request.bodyBytes(); at += HttpResponseReader.MAX_IO_BYTES) {
             out.write(request.body(), at, Math.min(HttpResponseReader.MAX_IO_BYTES, request.bodyBytes() - at));
         }
         out.flush();
-        return reader.read(request.method(), maxBodyBytes);
     }
 
     private String head(Request request) {
@@ -129,7 +145,7 @@ final class DirectConnection {
 
     /** Whether the last response lets another request follow. */
     boolean isKeptAlive() throws IOException {
-        return reader.isKeptAlive();
+        return channel.isOpen() && reader.isKeptAlive();
     }
 
     /** Whether the server has closed it since the last response, or has sent what nobody asked for. */

@@ -12,7 +12,7 @@ import java.util.Optional;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
 
-/** Makes every HTTP client of Lazuli. All speak HTTP/1.1, follow no redirects, and check the names of servers. */
+/** Makes the JDK's and Vert.x's HTTP clients. All speak HTTP/1.1, follow no redirects, and check the names of servers. */
 public final class HttpClients {
 
     private HttpClients() {}

@@ -59,8 +59,8 @@ class DirectHttpClientTest {
 
     @Test
     void aRequestHasItsHostItsLengthAndOnlyItsPartOfTheArray() throws Exception {
-        caller.submit(() -> client.send(
-                new Request("PUT", url("http://localhost"), Map.of("a", "b", "Content-Length", "1"), new byte[] {7, 8}, 1), LONG));
+        caller.submit(() -> client.send(new Request(
+                "PUT", url("http://localhost"), Map.of("a", "b", "Content-Length", "1"), new byte[] {7, 8}, 1), LONG));
         try (Socket socket = server.accept()) {
             assertEquals("PUT /%C3%A4?b=%20 HTTP/1.1\r\nHost: localhost:" + server.getLocalPort()
                     + "\r\nUser-Agent: lazuli\r\nContent-Length: 1\r\na: b\r\n\r\n", head(socket));
@@ -105,8 +105,20 @@ class DirectHttpClientTest {
     void aServerThatNeitherReadsNorAnswersMeetsTheTimeout() {
         for (int bytes : List.of(0, 16 << 20)) {
             Request request = new Request("PUT", url("http://localhost"), Map.of(), new byte[bytes], bytes);
-            assertEquals("no answer within 50 ms", assertThrows(IOException.class, () -> client.send(request, SHORT)).getMessage());
+            assertEquals("no answer within 50 ms",
+                    assertThrows(IOException.class, () -> client.send(request, SHORT)).getMessage());
         }
+    }
+
+    @Test
+    void aRefusalBeforeTheEndOfTheBodyIsReturned() throws Exception {
+        Request request = new Request("PUT", url("http://localhost"), Map.of(), new byte[16 << 20], 16 << 20);
+        Future<Response> response = caller.submit(() -> client.send(request, LONG));
+        try (Socket socket = server.accept()) {
+            head(socket);
+            socket.getOutputStream().write("HTTP/1.1 413 Too Large\r\nContent-Length: 0\r\n\r\n".getBytes(ISO_8859_1));
+        }
+        assertEquals(413, response.get().status());
     }
 
     @Test
@@ -139,7 +151,8 @@ class DirectHttpClientTest {
         try (SSLSocket socket = (SSLSocket) server.accept()) {
             answer(socket, first);
             answer(socket, get("https://localhost"));
-            assertEquals(List.of(new SNIHostName("localhost")), ((ExtendedSSLSession) socket.getSession()).getRequestedServerNames());
+            assertEquals(List.of(new SNIHostName("localhost")),
+                    ((ExtendedSSLSession) socket.getSession()).getRequestedServerNames());
             Future<Response> interrupted = get("https://localhost");
             head(socket);
             caller.shutdownNow();

@@ -77,7 +77,7 @@ public final class StorageClient implements AutoCloseable {
 
     /**
      * Makes each request cheaper, but for those that pass a proxy, stream their body or can be given up. To be called after
-     * {@link #trusting} and before the first request.
+     * {@link #trusting} and before the first request. It needs HttpCore on the class path.
      */
     public StorageClient onCallingThreads() {
         if (endpoints.stream().map(URI::create).allMatch(DirectHttpClient::reaches)) {
