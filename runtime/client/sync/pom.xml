@@ -13,6 +13,7 @@
 
   <dependencies>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-client</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-model</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-packing</artifactId></dependency>
     <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId></dependency>
     <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId></dependency>

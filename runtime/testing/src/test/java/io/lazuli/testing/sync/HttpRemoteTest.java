@@ -42,6 +42,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,6 +90,7 @@ class HttpRemoteTest {
 
         final AtomicLong bytes = new AtomicLong();
         final AtomicBoolean losesAnswer = new AtomicBoolean();
+        volatile boolean flipsBit;
         volatile long breaksAfterBytes = Long.MAX_VALUE;
 
         @Override
@@ -99,7 +101,13 @@ class HttpRemoteTest {
             String[] range = headers.getOrDefault("x-ms-range", "bytes=1-0").split("[=-]");
             bytes.addAndGet(Long.parseLong(headers.getOrDefault("Content-Length", "0"))
                     + Long.parseLong(range[2]) - Long.parseLong(range[1]) + 1);
-            return KEY.sign(method, uri, headers);
+            Map<String, String> sent = new HashMap<>(headers);
+            sent.computeIfPresent("x-ms-content-crc64", (name, checksum) -> {
+                byte[] bits = Base64.getDecoder().decode(checksum);
+                bits[0] ^= (byte) (flipsBit ? 1 : 0);
+                return Base64.getEncoder().encodeToString(bits);
+            });
+            return KEY.sign(method, uri, sent);
         }
 
         @Override
@@ -242,6 +250,14 @@ class HttpRemoteTest {
         assertTrue(line.take() < 8 * MIB);
         byte[] file = random(4, 2 * MIB);
         assertArrayEquals(file, resume("disk", upload("disk", Optional.of(etag), file).etag(), null));
+    }
+
+    @Test
+    void aBlockThatDoesNotFitItsChecksumIsRefused() throws Exception {
+        line.flipsBit = true;
+        String refusal = assertThrows(RemoteException.class, () -> upload("damaged", NEW, random(13, 2 * MIB))).getMessage();
+        assertTrue(refusal.contains("Crc64Mismatch"), refusal);
+        assertEquals(Optional.empty(), remote.stat("damaged"));
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.lazuli.storage.client.BlobCalls;
 import io.lazuli.storage.client.FileBlobs;
 import io.lazuli.storage.client.StorageAnswer;
 import io.lazuli.storage.client.StorageRequest;
+import io.lazuli.storage.model.StorageCrc64;
 import io.lazuli.sync.Remote;
 import io.lazuli.sync.RemoteException;
 import io.lazuli.sync.RemoteException.Reason;
@@ -102,8 +103,8 @@ record Uploading(Connection cloud, String name, Optional<String> expected, Remot
         return cut((hash, bytes) -> {
             String id = Blocks.id(hash, idBytes);
             if (!committed.contains(hash) && staged.add(new Block(id, bytes.length))) {
-                String md5 = Base64.getEncoder().encodeToString(BlobCalls.md5().digest(bytes));
-                cloud.call(BlobCalls.putBlock(path(), id, bytes, md5));
+                String crc64 = Base64.getEncoder().encodeToString(StorageCrc64.bytes(StorageCrc64.of(bytes)));
+                cloud.call(BlobCalls.putBlockWithCrc64(path(), id, bytes, crc64));
             }
         });
     }

@@ -49,8 +49,16 @@ public final class BlobCalls {
 
     /** The digest is Base64. */
     public static StorageRequest putBlock(String path, String id, byte[] bytes, String md5) {
-        return StorageRequest.of("PUT", path + "?comp=block&blockid=" + encode(id)).with("Content-MD5", md5)
-                .withBody(bytes, bytes.length);
+        return block(path, id, bytes).with("Content-MD5", md5);
+    }
+
+    /** The same with the protocol's cheaper checksum, which is Base64 too. */
+    public static StorageRequest putBlockWithCrc64(String path, String id, byte[] bytes, String crc64) {
+        return block(path, id, bytes).with("x-ms-content-crc64", crc64);
+    }
+
+    private static StorageRequest block(String path, String id, byte[] bytes) {
+        return StorageRequest.of("PUT", path + "?comp=block&blockid=" + encode(id)).withBody(bytes, bytes.length);
     }
 
     /** Makes a blob of these blocks. The digest is Base64, and of the whole blob. */
