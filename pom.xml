@@ -317,6 +317,18 @@
       <activation><property><name>!lazuli.without-team-site</name></property></activation>
       <modules><module>samples/team-site</module></modules>
     </profile>
+    <!-- The launcher compiles no tests. With maven.test.skip there would be no test jars, which Maven must resolve. Here they are empty. -->
+    <profile>
+      <id>without-tests</id>
+      <build><plugins>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId>
+          <executions><execution><id>default-testResources</id><phase>none</phase></execution></executions></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
+          <executions><execution><id>default-testCompile</id><phase>none</phase></execution></executions></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+          <executions><execution><id>default-test</id><phase>none</phase></execution></executions></plugin>
+      </plugins></build>
+    </profile>
     <!-- Adds the system tests, in their short forms. -->
     <profile>
       <id>all</id>
