@@ -34,16 +34,28 @@ record ArchiveLoad(Path directory, Servers servers, SpeedTable table) {
     void measureRestores(LaunchedCloud cloud, int megabytes, int rounds) throws IOException, InterruptedException {
         cloud.up();
         cloud.lazuli("database", "create", NAME);
-        cloud.lazuli("database", "query", NAME, "create table things (id bigint primary key, a text, b text)");
-        for (int done = 0; done < megabytes; done += MB_PER_STATEMENT) {
-            cloud.lazuli("database", "query", NAME, FILL.formatted(
-                    (long) done * ROWS_PER_MB + 1, (long) Math.min(megabytes, done + MB_PER_STATEMENT) * ROWS_PER_MB));
-        }
+        fill(cloud, megabytes);
         measureRestoresOf(cloud, NAME, "just written", rounds);
         cloud.lazuli("database", "copy", NAME, "--as", "settled");
         cloud.lazuli("database", "delete", NAME, "--purge", "--yes");
         measureRestoresOf(cloud, "settled", "from a base backup", rounds);
         cloud.remove();
+    }
+
+    static void fill(LaunchedCloud cloud, int megabytes) throws IOException, InterruptedException {
+        cloud.lazuli("database", "query", NAME, "create table things (id bigint primary key, a text, b text)");
+        for (int done = 0; done < megabytes; done += MB_PER_STATEMENT) {
+            cloud.lazuli("database", "query", NAME, FILL.formatted(
+                    (long) done * ROWS_PER_MB + 1, (long) Math.min(megabytes, done + MB_PER_STATEMENT) * ROWS_PER_MB));
+        }
+    }
+
+    /** A statement that divides by zero unless the last row of each megabyte is right. */
+    static String check(int megabytes) {
+        return """
+                select 1 / (count(*) = %1$d)::int from things
+                where id = any (array(select generate_series(1, %1$d) * %2$d)) and a = md5(id::text)"""
+                .formatted(megabytes, ROWS_PER_MB);
     }
 
     private void measureRestoresOf(LaunchedCloud cloud, String name, String kind, int rounds)
@@ -71,7 +83,7 @@ record ArchiveLoad(Path directory, Servers servers, SpeedTable table) {
         table.text("its archive", cloud.nodes(), archive.sizeBytes() / 1_000_000 + " MB");
     }
 
-    private static ArchiveApi.Archive awaitArchive(LaunchedCloud cloud, String name, Instant time)
+    static ArchiveApi.Archive awaitArchive(LaunchedCloud cloud, String name, Instant time)
             throws IOException, InterruptedException {
         for (int tries = 0; tries < ARCHIVE_TRIES; tries++) {
             for (ArchiveApi.Archive archive : cloud.adminClient().call(ArchiveApi.LIST, new ArchiveApi.Search(name)).archives()) {
@@ -84,8 +96,12 @@ record ArchiveLoad(Path directory, Servers servers, SpeedTable table) {
         throw new IOException("the archive of " + name + " has not reached " + time);
     }
 
+    static Path directoryOf(LaunchedCloud cloud, DatabaseApi.Database database, String node) {
+        return cloud.directoryOf(node).resolve("databases").resolve(database.id());
+    }
+
     private static Path tablesOf(LaunchedCloud cloud, DatabaseApi.Database database) throws IOException {
-        Path copy = cloud.directoryOf(database.primary()).resolve("databases").resolve(database.id());
+        Path copy = directoryOf(cloud, database, database.primary());
         try (Stream<Path> found = Files.find(copy, 2, (path, attributes) -> path.endsWith("base"))) {
             return found.findAny().orElseThrow(() -> new IOException("there are no tables in " + copy));
         }

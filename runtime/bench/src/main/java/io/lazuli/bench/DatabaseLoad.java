@@ -89,10 +89,13 @@ record DatabaseLoad(LaunchedCloud cloud, Path directory, Servers servers, SpeedT
         throw new IOException("the database has not got all its copies");
     }
 
+    static DatabaseApi.Copy primaryOf(DatabaseApi.Database database) {
+        return database.copies().stream().filter(copy -> copy.node().equals(database.primary())).findAny().orElseThrow();
+    }
+
     /** Starts HAProxy, and gives a connection string for each way. */
     private Map<Way, String> targets(DatabaseApi.Database database) throws IOException, InterruptedException {
-        int direct = database.copies().stream().filter(copy -> copy.node().equals(database.primary())).findAny().orElseThrow()
-                .port();
+        int direct = primaryOf(database).port();
         int haproxy = Servers.freePort();
         Path conf = directory.resolve("haproxy.cfg");
         Files.writeString(conf, HAPROXY.formatted(GatewayProcess.LOOPBACK, haproxy, direct));

@@ -15,25 +15,38 @@ record Postgres(Path programs, Path directory, Servers servers) {
 
     static final String USER = "postgres";
 
-    private static final int READY_TRIES = 100;
+    private static final int READY_TRIES = 6_000;
     private static final long READY_POLL_MILLIS = 100;
 
     /** Starts a server with an empty database in a new directory of this name, and returns its port. */
     int start(String name) throws IOException, InterruptedException {
         Path data = Files.createDirectory(directory.resolve(name));
-        if (isRoot()) {
-            directory.toFile().setExecutable(true, false);
-            Files.setOwner(data, data.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(USER));
-        }
+        take(data);
         servers.run("initdb", command("initdb", "--auth=trust", "--username=" + USER, "--pgdata=" + data));
+        return start(data);
+    }
+
+    /** Starts a server on these data, and returns its port when it admits clients. */
+    int start(Path data) throws IOException, InterruptedException {
         int port = Servers.freePort();
-        servers.start("postgres", port, command("postgres", "-D", data.toString(), "-h", GatewayProcess.LOOPBACK, "-p", "" + port,
-                "-k", data.toString(), "-c", "max_connections=200"));
-        List<String> ready = command("pg_isready", "-h", GatewayProcess.LOOPBACK, "-p", "" + port);
-        for (int tries = 0; tries < READY_TRIES && servers.start("pg_isready", ready).waitFor() != 0; tries++) {
+        Process server = servers.start("postgres", port, command("postgres", "-D", data.toString(), "-h", GatewayProcess.LOOPBACK,
+                "-p", "" + port, "-k", data.toString(), "-c", "max_connections=200"));
+        // The file has the server's state, and asking it takes no time from a recovery.
+        for (int tries = 0; tries < READY_TRIES && server.isAlive(); tries++) {
+            if (Files.readString(data.resolve("postmaster.pid")).contains("\nready")) {
+                return port;
+            }
             Thread.sleep(READY_POLL_MILLIS);
         }
-        return port;
+        throw new IOException("PostgreSQL admits no clients:\n" + Files.readString(servers.log("postgres")));
+    }
+
+    /** Gives a data directory to the server's user. */
+    void take(Path data) throws IOException, InterruptedException {
+        if (isRoot()) {
+            directory.toFile().setExecutable(true, false);
+            servers.run("chown", List.of("chown", "-R", USER, data.toString()));
+        }
     }
 
     void runScript(int port, byte[] sql) throws IOException, InterruptedException {

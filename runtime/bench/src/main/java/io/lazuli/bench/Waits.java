@@ -44,7 +44,7 @@ final class Waits {
 
             case FIRST_UP -> new FirstUpWait(side);
 
-            case CLONE -> List::of;
+            case CLONE -> new CloneWait(side);
 
             case UP -> new UpWait(side);
 
@@ -62,7 +62,7 @@ final class Waits {
 
             case ENTITIES -> new EntityWait(side);
 
-            case RESTORE -> List::of;
+            case RESTORE -> new RestoreWait(side);
 
             case IDLE -> new IdleWait(side);
         };
