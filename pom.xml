@@ -324,6 +324,7 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId>
           <executions><execution><id>default-testResources</id><phase>none</phase></execution></executions></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
+          <configuration><compilerArgs><arg>-proc:none</arg><arg>-Xlint:none</arg></compilerArgs></configuration>
           <executions><execution><id>default-testCompile</id><phase>none</phase></execution></executions></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
           <executions><execution><id>default-test</id><phase>none</phase></execution></executions></plugin>
