@@ -1,5 +1,6 @@
 package io.lazuli.database.archive;
 
+import io.lazuli.database.engine.PendingWal;
 import io.lazuli.database.engine.Seed;
 import io.lazuli.database.engine.WalLog;
 import io.lazuli.database.model.DatabaseException;
@@ -24,6 +25,10 @@ final class Restoration implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Restoration.class);
     private static final int MEBIBYTE = 1 << 20;
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(2);
+
+    private interface WalWriter {
+        void write(long lsn, byte[] bytes) throws IOException;
+    }
 
     private final ArchiveContext archiveContext;
     private final ArchiveCatalog catalog;
@@ -137,19 +142,32 @@ final class Restoration implements Runnable {
         try (BlobFeed tar = feed(plan.baseNames())) {
             seed.unpack(tar);
         }
-        WalLog wal = seed.wal(walRange.history());
-        try (BlobFeed pieces = feed(plan.pieces().stream().map(WalPiece::name).toList())) {
-            for (WalPiece piece : plan.pieces()) {
-                wal.write(piece.startLsn(), pieces.next().orElseThrow());
-            }
-        }
-        doneBytes.set(totalBytes);
-        step = "replaying";
+        return replay(seed, plan, manifest.innerName());
+    }
+
+    /** The tail of the WAL comes first, because it has the end. The rest is fetched while the server replays. */
+    private DatabaseOptions replay(Seed seed, RestorePlan plan, String formerName) throws IOException, InterruptedException {
+        WalLog wal = seed.wal(plan.stretch().history());
+        PendingWal pending = seed.pending(wal);
+        long tailLsn = pending.reserve(plan.base().fromLsn(), plan.tailLsn());
+        fetch(plan.pieces().stream().filter(piece -> piece.startLsn() >= tailLsn).toList(), wal::write);
         LongUnaryOperator skewMillis = plan.skews();
         long endLsn = wal.endAt(
                 lsn -> TimeUnit.MILLISECONDS.toMicros(toMillis + skewMillis.applyAsLong(lsn)), plan.searchFromLsn(),
                 plan.endLsn());
-        return seed.recover(wal, endLsn, manifest.innerName());
+        return seed.recover(wal, endLsn, formerName, () -> {
+            fetch(plan.pieces().stream().filter(piece -> piece.startLsn() < tailLsn).toList(), pending::write);
+            doneBytes.set(totalBytes);
+            step = "replaying";
+        });
+    }
+
+    private void fetch(List<WalPiece> pieces, WalWriter target) throws IOException {
+        try (BlobFeed blobs = feed(pieces.stream().map(WalPiece::name).toList())) {
+            for (WalPiece piece : pieces) {
+                target.write(piece.startLsn(), blobs.next().orElseThrow());
+            }
+        }
     }
 
     private BlobFeed feed(List<String> names) {

@@ -55,6 +55,11 @@ record RestorePlan(WalRange stretch, WalRange.Base base, List<WalPiece> pieces, 
         return pieces.getLast().endLsn();
     }
 
+    /** The start of the first segment in which the restore may end. The search for that end needs no earlier one. */
+    long tailLsn() {
+        return (searchFromLsn - 1) / WalLog.SEGMENT_BYTES * WalLog.SEGMENT_BYTES;
+    }
+
     /** What the seed takes on a disk until its replay has ended, if the tables grow by as much as the WAL has. */
     long diskBytes() {
         return base.rawBytes() + 2 * (endLsn() - base.fromLsn() + WalLog.SEGMENT_BYTES);

@@ -86,7 +86,7 @@ final class Child {
     /** Runs a short command of the operating system to its end. */
     static Child run(List<String> command, Output lines) throws IOException, InterruptedException {
         Child child = start(builder(command, Path.of("/")), lines, () -> {});
-        child.finish(command.getFirst(), "", HELPER_TIMEOUT);
+        child.finish(command.getFirst(), "", Meanwhile.NOTHING, HELPER_TIMEOUT);
         return child;
     }
 
@@ -95,11 +95,12 @@ final class Child {
     }
 
     /** Gives it a short input and waits for its end. It is killed at an interrupt, or if it is silent for too long. */
-    void finish(String name, String input, Duration maxSilence) throws IOException, InterruptedException {
+    void finish(String name, String input, Meanwhile meanwhile, Duration maxSilence) throws IOException, InterruptedException {
         try {
             try (OutputStream stdin = process.getOutputStream()) {
                 stdin.write(input.getBytes(StandardCharsets.UTF_8));
             }
+            meanwhile.run();
             while (!awaitExit(maxSilence.minusNanos(System.nanoTime() - lastOutputNanos))) {
                 if (System.nanoTime() - lastOutputNanos >= maxSilence.toNanos()) {
                     throw new IOException(name + " has made no progress for " + maxSilence.toSeconds() + " s");

@@ -173,7 +173,7 @@ final class Postmaster {
     /** Runs statements in a server that nobody can reach. It writes WAL on its present timeline. */
     void runSingleUser(String statements) throws IOException, InterruptedException {
         prepareSingleUser();
-        programs.runSingleUser(statements, "--wal_keep_size=" + EngineSettings.MAX_BYTES + "B");
+        programs.runSingleUser(statements, Meanwhile.NOTHING, "--wal_keep_size=" + EngineSettings.MAX_BYTES + "B");
     }
 
     /**
@@ -181,12 +181,11 @@ final class Postmaster {
      *
      * @return the last lines of its output
      */
-    List<String> recoverSingleUser(int timeline, String statements) throws IOException, InterruptedException {
+    List<String> recoverSingleUser(int timeline, String statements, Meanwhile meanwhile) throws IOException, InterruptedException {
         prepareSingleUser();
         files.write(files.data.resolve("recovery.signal"), "");
-        // Where that command fails, the server looks into pg_wal.
-        return programs.runSingleUser(statements, "--restore_command=exit 1", "--recovery_target_timeline=" + timeline,
-                "--hot_standby=off", "--wal_keep_size=0", "--wal_recycle=off");
+        return programs.runSingleUser(statements, meanwhile, "--restore_command=" + PendingWal.RESTORE_COMMAND,
+                "--recovery_target_timeline=" + timeline, "--hot_standby=off", "--wal_keep_size=0", "--wal_recycle=off");
     }
 
     private void prepareSingleUser() throws IOException, InterruptedException {

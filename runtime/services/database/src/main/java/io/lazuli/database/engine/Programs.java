@@ -99,16 +99,17 @@ final class Programs {
     }
 
     /** Recovers the data, runs one statement per line in {@code template1}, and ends with a checkpoint. It syncs nothing. */
-    List<String> runSingleUser(String statements, String... settings) throws IOException, InterruptedException {
+    List<String> runSingleUser(String statements, Meanwhile meanwhile, String... settings)
+            throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of("--single"));
         arguments.addAll(serverArguments());
         arguments.addAll(List.of(settings));
         arguments.addAll(List.of("--exit_on_error=on", "--synchronous_commit=local", "--fsync=off", "template1"));
-        return run("postgres", arguments, statements, log::append);
+        return run("postgres", builder("postgres", arguments, "KILL"), statements, meanwhile, log::append, MAX_SILENCE);
     }
 
     void run(String name, String... arguments) throws IOException, InterruptedException {
-        run(name, List.of(arguments), "", log::append);
+        run(name, List.of(arguments), log::append);
     }
 
     /**
@@ -151,13 +152,13 @@ final class Programs {
                 "--port=" + server.port(), "--username=" + Definition.ADMIN, "--no-password", "--install-missing", database))
                 .toList(), "KILL");
         builder.environment().put("PGOPTIONS", AdminSession.overrides(majorVersion) + " -c lock_timeout=0");
-        run("pg_amcheck", builder, "", lines, MAX_CHECK_SILENCE);
+        run("pg_amcheck", builder, "", Meanwhile.NOTHING, lines, MAX_CHECK_SILENCE);
     }
 
     void syncData() throws IOException, InterruptedException {
         if (files.hasSyncfs()) {
-            run("sync", Child.builder(List.of("sync", "-f", files.data.toString()), files.directory), "", log::append,
-                    MAX_SILENCE);
+            run("sync", Child.builder(List.of("sync", "-f", files.data.toString()), files.directory), "", Meanwhile.NOTHING,
+                    log::append, MAX_SILENCE);
         } else {
             run("initdb", "--sync-only", "--pgdata=" + files.data);
         }
@@ -168,18 +169,17 @@ final class Programs {
         if (Files.notExists(file) || Files.size(file) < ControlData.FILE_BYTES) {
             throw new DamagedException(file + " is missing or too short");
         }
-        return ControlData.parse(run("pg_controldata", List.of("-D", files.data.toString()), "", line -> {}));
+        return ControlData.parse(run("pg_controldata", List.of("-D", files.data.toString()), line -> {}));
     }
 
-    private List<String> run(String name, List<String> arguments, String input, Child.Output lines)
-            throws IOException, InterruptedException {
-        return run(name, builder(name, arguments, "KILL"), input, lines, MAX_SILENCE);
+    private List<String> run(String name, List<String> arguments, Child.Output lines) throws IOException, InterruptedException {
+        return run(name, builder(name, arguments, "KILL"), "", Meanwhile.NOTHING, lines, MAX_SILENCE);
     }
 
-    private static List<String> run(String name, ProcessBuilder builder, String input, Child.Output lines,
+    private static List<String> run(String name, ProcessBuilder builder, String input, Meanwhile meanwhile, Child.Output lines,
                                     Duration maxSilence) throws IOException, InterruptedException {
         Child child = Child.start(builder, lines, () -> {});
-        child.finish(name, input, maxSilence);
+        child.finish(name, input, meanwhile, maxSilence);
         List<String> output = child.tail();
         if (child.exitCode() != 0) {
             throw new IOException(name + " has ended with status " + child.exitCode() + ": " + quote(output));

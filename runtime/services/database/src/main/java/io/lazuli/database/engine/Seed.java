@@ -81,18 +81,27 @@ public final class Seed {
         return new WalLog(files.wal, history);
     }
 
+    public PendingWal pending(WalLog wal) {
+        return new PendingWal(files.directory, wal);
+    }
+
     /**
      * Replays the WAL up to the end of a record, in a server that nobody can reach. Afterwards the database and its roles have
      * the new name, no password of the original works, and all is synced.
      *
+     * @param fetch writes the {@link #pending} segments, which lie before the one with the end
      * @return the options that the original had at that time
      */
-    public DatabaseOptions recover(WalLog wal, long endLsn, String formerName) throws IOException, InterruptedException {
+    public DatabaseOptions recover(WalLog wal, long endLsn, String formerName, Meanwhile fetch)
+            throws IOException, InterruptedException {
         int timeline = wal.cut(endLsn).timeline();
         String password = Rebuilder.newPassword();
         files.writeDurably(files.passwordFile, password + "\n");
-        List<String> output = postmaster.recoverSingleUser(timeline, Accounts.inheriting(formerName, database,
-                PasswordUtil.encodeScramSha256(password.toCharArray())) + RecordedOptions.PRINT);
+        String statements = Accounts.inheriting(formerName, database, PasswordUtil.encodeScramSha256(password.toCharArray()));
+        List<String> output = postmaster.recoverSingleUser(timeline, statements + RecordedOptions.PRINT, () -> {
+            fetch.run();
+            pending(wal).finish();
+        });
         // PostgreSQL takes a record that it cannot read for the end of the WAL.
         History reached = new Timelines(files, programs.controlData().timeline()).reached();
         if (reached.timeline() <= timeline || reached.beginLsn() != endLsn) {

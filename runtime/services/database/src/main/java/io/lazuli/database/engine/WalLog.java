@@ -55,13 +55,15 @@ public record WalLog(Path directory, History history) {
     }
 
     /**
-     * Where the first commit begins that is too late, else {@code toLsn}. Both LSNs are ends of records.
+     * Where the first commit begins that is too late, else {@code toLsn}. Both LSNs are ends of records. It needs no WAL before
+     * the page of {@code fromLsn}, and is only for files that no server has recycled.
      *
      * @param latestMicros since 1970, for the commit that ends at an LSN
      */
     public long endAt(LongUnaryOperator latestMicros, long fromLsn, long toLsn) throws IOException {
         long end = fromLsn;
         try (WalReader reader = reader()) {
+            reader.trust(fromLsn);
             while (end < toLsn) {
                 long next = next(reader, end);
                 if (reader.commitMicros().isPresent() && reader.commitMicros().getAsLong() > latestMicros.applyAsLong(next)) {
@@ -120,7 +122,7 @@ public record WalLog(Path directory, History history) {
         return new WalReader(directory, history::timelineOfFile);
     }
 
-    private Path file(long lsn) {
+    Path file(long lsn) {
         return WalReader.file(directory, history.timelineOfFile(lsn), lsn);
     }
 }

@@ -57,6 +57,7 @@ final class WalReader implements AutoCloseable {
     private FileChannel segment;
     /** What {@link #next} has found last; null before that. */
     private Frame last;
+    private long trustedStartLsn = -1;
 
     /** Reads the files of one timeline. */
     WalReader(Path directory, int timeline) {
@@ -81,11 +82,16 @@ final class WalReader implements AutoCloseable {
         return directory.resolve("%08X".formatted(timeline) + segmentName(lsn));
     }
 
+    /** Takes the record that follows this end without a look at the one before it. */
+    void trust(long endLsn) {
+        trustedStartLsn = skipPageHeader(endLsn);
+    }
+
     /** The end of the record that follows the end of another one; empty if no whole record follows. */
     OptionalLong next(long lsn) throws IOException {
         long start = skipPageHeader(lsn);
         Optional<Frame> frame = read(start);
-        if (frame.isEmpty() || !belongsAt(frame.get(), start)) {
+        if (frame.isEmpty() || (start != trustedStartLsn && !belongsAt(frame.get(), start))) {
             return OptionalLong.empty();
         }
         last = frame.get();

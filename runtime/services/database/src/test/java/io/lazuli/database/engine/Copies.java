@@ -48,10 +48,7 @@ final class Copies {
     static final String PASSWORD = "first";
     static final String HOST = "127.0.0.1";
     static final Standbys ALONE = new Standbys(List.of(), List.of());
-
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Definition DEFINITION = definition(PASSWORD);
-    private static final ServerLinks DIRECT = new ServerLinks() {
+    static final ServerLinks DIRECT = new ServerLinks() {
         @Override
         public String listenHost() {
             return HOST;
@@ -67,6 +64,9 @@ final class Copies {
             return new HostPort(server.host(), server.port());
         }
     };
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Definition DEFINITION = definition(PASSWORD);
 
     /** One copy, and what an agent does with it. */
     record Copy(String name, Path directory, Server server, Semaphore exits) {

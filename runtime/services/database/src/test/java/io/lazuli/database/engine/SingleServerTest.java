@@ -119,7 +119,7 @@ class SingleServerTest {
         builder.environment().putAll(Map.of("PGHOST", Copies.HOST, "PGPORT", "" + copy.server().address().port(),
                 "PGUSER", Definition.login(Copies.DATABASE, 0), "PGPASSWORD", Copies.PASSWORD));
         Child child = Child.start(builder, line -> {}, () -> {});
-        child.finish(name, "", AdminSession.SLOW);
+        child.finish(name, "", Meanwhile.NOTHING, AdminSession.SLOW);
         assertEquals(List.of(), child.tail());
         assertEquals(0, child.exitCode());
     }

@@ -76,6 +76,15 @@ class WalReaderTest {
         assertEndsAt(append(FIRST_LSN - 2L * SEGMENT_BYTES, END_OF_RECOVERY));
     }
 
+    @Test
+    void theSearchForTheEndOfARestoreNeedsNoEarlierSegment() throws IOException {
+        emptySegment();
+        long end = append(FIRST_LSN - 2L * SEGMENT_BYTES, NO_OPERATION);
+        WalLog wal = new WalLog(directory, History.parse(1, ""));
+        wal.write(FIRST_LSN, segment.array());
+        assertEquals(end, wal.endAt(lsn -> 0, FIRST_LSN, end));
+    }
+
     private void assertEndsAt(long end) throws IOException {
         try (WalReader fromStart = new WalReader(directory, 1); WalReader fromEnd = new WalReader(directory, 1)) {
             Files.write(fromStart.file(FIRST_LSN), segment.array());
