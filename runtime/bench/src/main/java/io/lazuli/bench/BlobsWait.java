@@ -26,7 +26,6 @@ final class BlobsWait implements WaitTrial {
     @Override
     public void prepare() throws IOException, InterruptedException {
         LaunchedCloud cloud = side.cloud(1);
-        cloud.lazuli("prepare");
         cloud.up();
         endpoint = cloud.endpoints(Workload.Service.BLOB).getFirst();
         Workload.BLOB_WRITE.prepare(endpoint);

@@ -40,7 +40,6 @@ final class RequestsWait implements WaitTrial {
     /** {@code up} only writes the configuration. */
     private LaunchedCloud startServer() throws IOException, InterruptedException {
         LaunchedCloud cloud = side.cloud(1);
-        cloud.lazuli("prepare");
         cloud.up();
         cloud.down();
         side.servers.start("node", cloud.admin().getPort(), List.of("env", "-u", "LAZULI_NODE_OPTS", "-u", "JAVA_TOOL_OPTIONS",
