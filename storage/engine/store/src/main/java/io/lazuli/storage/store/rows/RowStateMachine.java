@@ -215,7 +215,8 @@ public final class RowStateMachine implements RaftStateMachine, AutoCloseable {
 
     /** All as of one moment. As many of the first reads as hold {@link StoreLimits#MAX_READ_BYTES} together, at least one. */
     public List<RowsRead> readKeys(List<PointReads.Wanted> reads) {
-        return database.atOneMoment(rows -> {
+        return database.atOneMoment(moment -> {
+            RowDatabase.View rows = new MemoizedView(moment);
             List<RowsRead> done = new ArrayList<>(reads.size());
             long bytes = 0;
             for (PointReads.Wanted wanted : reads) {
