@@ -181,7 +181,8 @@ final class Postmaster {
      *
      * @return the last lines of its output
      */
-    List<String> recoverSingleUser(int timeline, String statements, Meanwhile meanwhile) throws IOException, InterruptedException {
+    List<String> recoverSingleUser(int timeline, String statements, Meanwhile meanwhile)
+            throws IOException, InterruptedException {
         prepareSingleUser();
         files.write(files.data.resolve("recovery.signal"), "");
         return programs.runSingleUser(statements, meanwhile, "--restore_command=" + PendingWal.RESTORE_COMMAND,
