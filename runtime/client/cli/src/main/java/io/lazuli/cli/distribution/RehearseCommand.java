@@ -32,7 +32,8 @@ public final class RehearseCommand extends CloudCommand {
     /** Fits every request. Each list has one element, so that its record is read. */
     private static final byte[] ANSWER = """
             {"nodes": [{"id": "node-1", "pid": %s, "state": "up", "room": {"memoryBytes": 1500000, "cpuMillicores": 1500}}],
-            "groups": [{"leader": "node-1", "replicas": [{}]}], "placement": {"members": [{"disks": [{}]}]},
+            "groups": [{"leader": "node-1", "replicas": [{}]}],
+            "placement": {"tableVersion": 1, "members": [{"answered": true, "disks": [{}]}], "moves": [{}]},
             "deployments": [{"roles": [{}]}], "roles": [{}], "instances": [{}], "queues": [{}], "messages": [{}],
             "effect": "updating", "versions": [{"outcome": "succeeded"}]}"""
             .formatted(ProcessHandle.current().pid()).getBytes(StandardCharsets.UTF_8);
