@@ -19,7 +19,7 @@ final class StatusWait implements WaitTrial {
     public void prepare() throws IOException, InterruptedException {
         cloud.up();
         cloud.lazuli("deploy", "cart");
-        cloud.lazuli("queue", "put", "orders", "first");
+        cloud.lazuli("queue", "create", "orders");
         round();
     }
 
