@@ -4,8 +4,10 @@ import io.lazuli.role.RoleQueue.Message;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +23,11 @@ final class HandlerSlots {
     /** @param deleted completes with false if the handler's thread has to delete it after all */
     record Finished(Message message, CompletableFuture<Boolean> deleted) {}
 
+    /** Further messages wait for a turn or a receive. So handlers that finish together do not each open a connection. */
+    static final int MAX_DELETING_ALONE = 4;
+
     private final Queue<Finished> finished = new ArrayDeque<>();
+    private final Set<Finished> deletingAlone = new HashSet<>();
     private final Duration maxWait;
     private int free;
     private boolean backlog;
@@ -81,21 +87,40 @@ final class HandlerSlots {
      */
     boolean delete(Message message, Predicate<Message> alone) {
         Finished waiting = new Finished(message, new CompletableFuture<>());
-        if (!offer(waiting)) {
-            return alone.test(message);
-        }
+        offer(waiting);
         try {
             return waiting.deleted().get(maxWait.toMillis(), TimeUnit.MILLISECONDS) || alone.test(message);
         } catch (InterruptedException | ExecutionException | TimeoutException late) {
             // If a receive has taken it along, that may be why it is gone.
             boolean taken = !withdraw(waiting);
             return alone.test(message) || taken;
+        } finally {
+            endTurn(waiting);
         }
     }
 
-    private synchronized boolean offer(Finished waiting) {
+    private synchronized void offer(Finished waiting) {
+        finished.add(waiting);
+        giveTurns();
         notifyAll();
-        return backlog && !stopped && finished.add(waiting);
+    }
+
+    private synchronized void endTurn(Finished waiting) {
+        deletingAlone.remove(waiting);
+        giveTurns();
+    }
+
+    private synchronized void giveTurns() {
+        int turns = backlog ? 0 : MAX_DELETING_ALONE - deletingAlone.size();
+        for (Finished next : takeFinished(stopped ? Integer.MAX_VALUE : turns)) {
+            deletingAlone.add(next);
+            next.deleted().complete(false);
+        }
+    }
+
+    /** Whether so many messages wait that a receive is the cheaper way to delete them. */
+    synchronized boolean hasManyFinished() {
+        return finished.size() > MAX_DELETING_ALONE;
     }
 
     private synchronized boolean withdraw(Finished waiting) {
@@ -105,9 +130,7 @@ final class HandlerSlots {
     /** @param now whether the next request of the receiver is a receive, which it sends as soon as a handler has finished */
     synchronized void setBacklog(boolean now) {
         backlog = now;
-        if (!backlog) {
-            takeFinished(Integer.MAX_VALUE).forEach(waiting -> waiting.deleted().complete(false));
-        }
+        giveTurns();
     }
 
     synchronized void stop() {

@@ -138,7 +138,7 @@ public final class QueueReceiver {
         }
     }
 
-    /** Returns whether the queue is likely to have more. A stop never abandons the request that hides messages. */
+    /** Returns whether the next receive is worth it without a look. A stop never abandons the request that hides messages. */
     private boolean receive(boolean likely) throws InterruptedException {
         slots.awaitAny();
         if (!(likely || awaitMessage()) || context.stopping()) {
@@ -153,9 +153,10 @@ public final class QueueReceiver {
         long askedNanos = setup.nanos().getAsLong();
         List<Delivery> received = deleteAndReceive(finished, count).stream()
                 .map(one -> new Delivery(setup, one, askedNanos, message -> slots.delete(message, queue::delete))).toList();
-        slots.setBacklog(received.size() == count);
+        boolean again = received.size() == count || slots.hasManyFinished();
+        slots.setBacklog(again);
         (followsCrash() ? withOneLastAttempt(received) : received).forEach(this::start);
-        return received.size() == count;
+        return again;
     }
 
     private List<Message> deleteAndReceive(List<HandlerSlots.Finished> finished, int count) {

@@ -10,6 +10,7 @@ import io.lazuli.role.delivery.QueueOptions;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -164,6 +165,26 @@ class QueueReceiverTest {
         expect("delete a").complete(true);
         stopped.complete(null);
         wait.complete(false);
+    }
+
+    @Test
+    void handlersThatFinishTogetherWaitForATurnOrAReceive() throws InterruptedException {
+        HandlerSlots slots = new HandlerSlots(0, Duration.ofMinutes(5));
+        List<CompletableFuture<Object>> deletes = new ArrayList<>();
+        while (deletes.size() < HandlerSlots.MAX_DELETING_ALONE) {
+            Thread.startVirtualThread(() -> slots.delete(message("a", 1), setup.queue()::delete));
+            deletes.add(expect("delete a"));
+        }
+        thread = Thread.startVirtualThread(() -> slots.delete(message("b", 1), setup.queue()::delete));
+        slots.awaitAny();
+        slots.takeFinished(1).getFirst().deleted().complete(true);
+        thread.join();
+
+        thread = Thread.startVirtualThread(() -> slots.delete(message("c", 1), setup.queue()::delete));
+        slots.awaitAny();
+        assertEquals(List.of(), List.copyOf(calls));
+        deletes.forEach(delete -> delete.complete(true));
+        expect("delete c").complete(true);
     }
 
     @Test

@@ -20,6 +20,9 @@ final class FeedReader implements Runnable {
 
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
     private static final Duration PAUSE_WHILE_FULL = Duration.ofMillis(100);
+    /** A step costs much the same for few changes as for many, here and in the role. So those of a stream gather for a moment. */
+    private static final Duration PAUSE_IN_STREAM = Duration.ofMillis(100);
+    private static final int SHORT_STEP_MESSAGES = 50;
     private static final Logger LOG = LoggerFactory.getLogger(FeedReader.class);
 
     private final FeedContext feedContext;
@@ -82,7 +85,7 @@ final class FeedReader implements Runnable {
                     return;
                 }
             }
-            room -= answer.map(this::move).orElse(0);
+            room -= answer.isPresent() ? move(answer.get()) : 0;
         } while (feedContext.clock().nanos() - endNanos < 0);
     }
 
@@ -148,9 +151,13 @@ final class FeedReader implements Runnable {
     }
 
     /** A position is stored only after its messages are durable. Returns their number. */
-    private int move(Followers.Answer answer) {
+    private int move(Followers.Answer answer) throws InterruptedException {
+        int count = answer.step().messages().size();
         queue.put(answer.step().messages());
+        if (count > 1 && count < SHORT_STEP_MESSAGES && !followers.hasAnswer()) {
+            Thread.sleep(PAUSE_IN_STREAM);
+        }
         followers.advance(answer).ifPresent(position -> rows.put(answer.container(), position));
-        return answer.step().messages().size();
+        return count;
     }
 }

@@ -115,6 +115,10 @@ final class Followers {
         return Optional.of(new Answer(follower.container, follower.step.join()));
     }
 
+    boolean hasAnswer() {
+        return !answered.isEmpty();
+    }
+
     void postpone(Answer answer) {
         answered.addFirst(byName.get(answer.container()));
     }
