@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -81,6 +82,11 @@ public final class Db implements AutoCloseable {
     /** Takes that lock together with others who share it. Gives false at once if somebody has or awaits it alone. */
     public boolean tryShareTurn(String work, long id) {
         return sql("select pg_try_advisory_xact_lock_shared(hashtextextended(?, ?))", work, id).query(Boolean.class).single();
+    }
+
+    /** One column of many rows, as texts. A statement casts it to its type, as in {@code unnest(?::uuid[])}. */
+    public static <T> String[] array(List<T> rows, Function<T, ?> column) {
+        return rows.stream().map(row -> column.apply(row).toString()).toArray(String[]::new);
     }
 
     /** Reads a column of the type {@code text[]}. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -73,19 +74,35 @@ public final class Words {
         return WORD.matcher(text).results();
     }
 
-    private static Stream<String> distinct(String text) {
-        return folded(text).distinct();
+    private static Stream<String> folded(String text) {
+        return Stream.of(fold(text)).mapMulti(Words::split).map(word -> word.codePointCount(0, word.length()) <= MAX_WORD_LENGTH
+                ? word : word.substring(0, word.offsetByCodePoints(0, MAX_WORD_LENGTH)));
     }
 
-    private static Stream<String> folded(String text) {
-        return find(fold(text)).map(MatchResult::group).map(word -> word.codePointCount(0, word.length()) <= MAX_WORD_LENGTH
-                ? word : word.substring(0, word.offsetByCodePoints(0, MAX_WORD_LENGTH)));
+    /** The pattern is slow, so it sees only the pieces between ASCII's separators that have other characters. */
+    private static void split(String folded, Consumer<String> words) {
+        int start = 0;
+        boolean ascii = true;
+        for (int at = 0; at <= folded.length(); at++) {
+            char character = at < folded.length() ? folded.charAt(at) : ' ';
+            if (character >= 0x80) {
+                ascii = false;
+            } else if (!Character.isLetterOrDigit(character)) {
+                if (!ascii) {
+                    find(folded.substring(start, at)).map(MatchResult::group).forEach(words);
+                } else if (start < at) {
+                    words.accept(folded.substring(start, at));
+                }
+                start = at + 1;
+                ascii = true;
+            }
+        }
     }
 
     /** A literal of the type {@code tsvector}. A text with very many different words loses the later ones. */
     public static String vector(String text) {
         StringBuilder vector = new StringBuilder();
-        distinct(text).takeWhile(word -> vector.length() < MAX_INDEXED_CHARACTERS)
+        folded(text).distinct().takeWhile(word -> vector.length() < MAX_INDEXED_CHARACTERS)
                 .forEach(word -> vector.append(word).append(' '));
         return vector.toString();
     }

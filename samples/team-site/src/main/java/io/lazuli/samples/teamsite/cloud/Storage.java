@@ -22,8 +22,10 @@ public final class Storage {
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(4);
 
     private final BlobServiceClient blobs;
+    private final Identity identity;
 
     public Storage(Settings settings, Identity identity) {
+        this.identity = identity;
         blobs = new BlobServiceClientBuilder().endpoint(settings.require("AZURE_STORAGEBLOB_RESOURCEENDPOINT"))
                 .credential(identity.credential()).addPolicy(new AskForProvenance())
                 .retryOptions(
@@ -45,6 +47,11 @@ public final class Storage {
 
     public BlobContainerClient container(String name) {
         return blobs.getBlobContainerClient(name);
+    }
+
+    public SmallBlobReader smallBlobReader(String container) {
+        return new SmallBlobReader(container(container).getBlobContainerUrl(), blobs.getServiceVersion().getVersion(),
+                identity.token("https://storage.azure.com"));
     }
 
     /** The account as grants name it. */

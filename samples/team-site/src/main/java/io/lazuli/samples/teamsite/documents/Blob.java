@@ -55,6 +55,10 @@ record Blob(String etag, long size, String md5, Instant writtenAt, Map<String, S
                 blob.getLeaseStatus() == LeaseStatusType.LOCKED, Objects.toString(blob.getCopySource(), ""), provenance);
     }
 
+    String path() {
+        return provenance.file().path();
+    }
+
     boolean isWhole() {
         return state == State.WHOLE;
     }

@@ -119,6 +119,7 @@ final class Catalog {
         });
     }
 
+    /** {@link NewFiles} takes the same locks. */
     private void lock(Site site, String path, boolean wholeLibrary) {
         db.sql("select " + (wholeLibrary ? "pg_advisory_xact_lock" : "pg_advisory_xact_lock_shared")
                 + "(hashtext('library'), ?::int)", site.id()).query().singleRow();
@@ -171,14 +172,14 @@ final class Catalog {
                 BlobPaths.spellings(path).stream().flatMap(spelling -> documents.lastAt(site, spelling).stream()),
                 sources.stream().filter(source -> BlobPaths.isStorable(source.path())).flatMap(source -> Stream.concat(
                         documents.lastAt(site, source.path()).stream(), documents.ownerOf(site, source, "").stream())))
-                .filter(document -> !owner.equals(Optional.of(document))).toList();
+                .filter(document -> owner.filter(document::isSameAs).isEmpty()).toList();
         Map<Document, FileTrail.Outcome> plan = relocations.plan(site, candidates, trail);
         if (!wholeLibrary && !Stream.concat(Relocations.pathsOf(plan), owner.stream().map(Document::path))
                 .allMatch(path::equals)) {
             return new NeedsLibraryLock();
         }
         relocations.apply(site, plan, trail);
-        if (file.isEmpty() || documents.at(site, path).filter(there -> !owner.equals(Optional.of(there))).isPresent()) {
+        if (file.isEmpty() || documents.at(site, path).filter(there -> owner.filter(there::isSameAs).isEmpty()).isPresent()) {
             return new Done();
         }
         if (owner.isPresent()) {
@@ -216,7 +217,7 @@ final class Catalog {
             entries.leave(undeleted.get(), undeleted.get().file(), "");
             entries.restore(site, undeleted.get(), blob, actorOf(blob, intent), intent.filter(Intent::quiet).isPresent());
         } else if (intent.isPresent() || isLasting(path, provenance)) {
-            entries.add(site, path, blob, actorOf(blob, intent));
+            entries.addAll(site, List.of(new Entries.Addition(blob, actorOf(blob, intent))));
         }
         return new Done();
     }

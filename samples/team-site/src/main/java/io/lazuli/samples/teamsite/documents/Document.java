@@ -52,6 +52,11 @@ public record Document(
         return thumbnail ? "thumbnail" : kind() == FileKind.WEB_PICTURE && size <= MAX_OWN_TILE_BYTES ? "view" : "";
     }
 
+    /** Whether both are states of one document. */
+    boolean isSameAs(Document other) {
+        return id == other.id;
+    }
+
     Provenance.FileRef file() {
         return new Provenance.FileRef(path, fileId);
     }

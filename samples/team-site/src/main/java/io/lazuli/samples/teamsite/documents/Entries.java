@@ -8,10 +8,12 @@ import io.lazuli.samples.teamsite.items.Items;
 import io.lazuli.samples.teamsite.people.Actor;
 import io.lazuli.samples.teamsite.sites.Activity;
 import io.lazuli.samples.teamsite.sites.Site;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.springframework.stereotype.Service;
 
 /** Writes the entries of the catalog, with their activity and their events for rules. {@link Catalog} has the locks. */
@@ -20,6 +22,12 @@ final class Entries {
 
     /** @param verb for the activity; empty for no entry and no event */
     record Credit(Actor actor, String verb) {}
+
+    /** A file that becomes a new document. */
+    record Addition(Blob blob, Actor actor) {}
+
+    /** So many of the latest items tell whether a new document is part of a burst. */
+    private static final int BURST_WINDOW = 200;
 
     private final Db db;
     private final Folders folders;
@@ -35,14 +43,52 @@ final class Entries {
         this.activity = activity;
     }
 
-    void add(Site site, String path, Blob blob, Actor actor) {
-        long id = items.addAll(site.id(), Item.Kind.DOCUMENT, List.of(new Items.Draft("", "", "")))[0];
-        UUID key = BlobPaths.key(site, path);
+    void addAll(Site site, List<Addition> additions) {
+        // Transactions that make the same folders do so in the same order, and cannot deadlock.
+        additions.stream().map(one -> BlobPaths.folderOf(one.blob().path())).distinct().sorted()
+                .forEach(folder -> folders.add(site, folder));
+        additions.stream().collect(Collectors.groupingBy(Addition::actor, LinkedHashMap::new,
+                Collectors.mapping(Addition::blob, Collectors.toList()))).forEach((actor, blobs) -> add(site, blobs, actor));
+    }
+
+    private void add(Site site, List<Blob> blobs, Actor actor) {
+        List<Items.Draft> drafts = blobs.stream().map(Blob::path)
+                .map(path -> new Items.Draft(BlobPaths.label(BlobPaths.nameOf(path)), BlobPaths.folderOf(path), "")).toList();
+        long[] ids = items.addAll(site.id(), Item.Kind.DOCUMENT, drafts);
+        insert(site, ids, blobs, drafts, actor);
+        events.record(site.id(), ItemEvents.LIBRARY, actor,
+                LongStream.of(ids).mapToObj(id -> new ItemEvents.Event(id, ItemEvents.Kind.ADDED, Map.of(), Map.of())).toList());
+        activity.recordAll(site.id(), actor, "added", Db.array(drafts, Items.Draft::title),
+                LongStream.of(ids).mapToObj(id -> Item.Kind.DOCUMENT.url(site, id)).toArray(String[]::new));
+    }
+
+    /**
+     * Texts are read in the order of {@code read_at}, the latest first. That time is set back by a minute for each other unread
+     * document of the same author and folder. So a single file also comes before the part of a burst that arrives after it.
+     */
+    private void insert(Site site, long[] ids, List<Blob> blobs, List<Items.Draft> drafts, Actor actor) {
         db.sql("""
-                insert into documents (id, site_id, path, path_key, folder_key, sort_key, picture)
-                values (?, ?, ?, ?, ?, '', false)""", id, site.id(), path, key, key).update();
-        place(site, id, path);
-        renew(site, id, path, blob, ItemEvents.Kind.ADDED, new Credit(actor, "added"));
+                insert into documents (site_id, changed_by, revision, id, path, path_key, folder_key, sort_key, picture, etag,
+                    size, md5, written_at, modified_at, file_id, read_at)
+                select ?, ?, 1, id, path, path_key, folder_key, sort_key, picture, etag, size, md5, written_at, modified_at,
+                    file_id, case when is_read then
+                        now() - interval '1 minute' * (coalesce(unread, 0) + count(*) over (partition by folder_key) - 1) end
+                from unnest(?, ?, ?::uuid[], ?::uuid[], ?, ?::boolean[], ?, ?::bigint[], ?, ?::timestamptz[], ?::timestamptz[], ?,
+                    ?::boolean[]) as added (id, path, path_key, folder_key, sort_key, picture, etag, size, md5, written_at,
+                    modified_at, file_id, is_read)
+                left join (
+                    select folder_key, count(read_at) as unread from documents
+                    where id between ? and ? and changed_by = ? and deleted_at is null
+                    group by folder_key) as earlier using (folder_key)""",
+                site.id(), actor.name(), ids, Db.array(blobs, Blob::path),
+                Db.array(blobs, blob -> BlobPaths.key(site, blob.path())),
+                Db.array(drafts, draft -> BlobPaths.key(site, draft.place())),
+                Db.array(drafts, draft -> Words.sortKey(draft.title())),
+                Db.array(blobs, blob -> FileKind.of(blob.path()).isPicture()), Db.array(blobs, Blob::etag),
+                Db.array(blobs, Blob::size), Db.array(blobs, Blob::md5), Db.array(blobs, Blob::writtenAt),
+                Db.array(blobs, Blob::modifiedAt), Db.array(blobs, blob -> blob.provenance().file().id()),
+                Db.array(blobs, blob -> FileKind.of(blob.path()).isRead()), ids[0] - BURST_WINDOW, ids[0], actor.name())
+                .update();
     }
 
     /** Notes what has become of the content of a document's file. */
@@ -60,16 +106,16 @@ final class Entries {
             db.sql("update documents set deletions = deletions + 1 where id = ?", document.id()).update();
         }
         items.setTitle(document.id(), document.title(), document.folder());
-        renew(site, document.id(), document.path(), blob, ItemEvents.Kind.CHANGED, credit);
+        renew(site, document.id(), document.path(), blob, credit);
     }
 
-    private void renew(Site site, long id, String path, Blob blob, ItemEvents.Kind kind, Credit credit) {
+    private void renew(Site site, long id, String path, Blob blob, Credit credit) {
         note(id, blob);
         sign(id, credit.actor());
         reread(id, path);
         if (!credit.verb().isEmpty()) {
-            events.record(
-                    site.id(), ItemEvents.LIBRARY, credit.actor(), List.of(new ItemEvents.Event(id, kind, Map.of(), Map.of())));
+            events.record(site.id(), ItemEvents.LIBRARY, credit.actor(),
+                    List.of(new ItemEvents.Event(id, ItemEvents.Kind.CHANGED, Map.of(), Map.of())));
         }
         tell(site, id, path, credit);
     }

@@ -24,6 +24,7 @@ import io.lazuli.samples.teamsite.cloud.Storage;
 import io.lazuli.samples.teamsite.sites.Site;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,13 +96,21 @@ record Library(BlobContainerClient container) {
     }
 
     FileHistory history(String path) {
-        return VersionListing.read(path, marker -> {
-            try (HttpResponse answer = send(new HttpRequest(HttpMethod.GET, container.getBlobContainerUrl()
-                    + "?restype=container&comp=list&include=versions,copy&provenance=true&maxresults=" + VERSIONS_PAGE_SIZE
-                    + "&prefix=" + Utility.urlEncode(path) + "&marker=" + Utility.urlEncode(marker)))) {
-                return requireSuccess(answer).getBodyAsBinaryData().toBytes();
-            }
-        });
+        return VersionListing.read(path, marker -> listPage("include=versions,copy&maxresults=" + VERSIONS_PAGE_SIZE
+                + "&prefix=" + Utility.urlEncode(path) + "&marker=" + Utility.urlEncode(marker)));
+    }
+
+    /** It may leave out blobs that exist. */
+    Map<String, Blob> findMany(Collection<String> paths) {
+        return BlobLookup.find(paths, (firstPath, maxBlobs) ->
+                listPage("include=metadata,copy&maxresults=" + maxBlobs + "&startFrom=" + Utility.urlEncode(firstPath)));
+    }
+
+    private byte[] listPage(String query) {
+        try (HttpResponse answer = send(new HttpRequest(HttpMethod.GET,
+                container.getBlobContainerUrl() + "?restype=container&comp=list&provenance=true&" + query))) {
+            return requireSuccess(answer).getBodyAsBinaryData().toBytes();
+        }
     }
 
     /**

@@ -46,7 +46,8 @@ final class Relocations {
         Queue<Document> open = new ArrayDeque<>(first);
         while (!open.isEmpty() && plan.size() < MAX_CHAIN) {
             Document document = open.remove();
-            if (!plan.containsKey(document)) {
+            // Two readings of one document differ if its text was read in between.
+            if (plan.keySet().stream().noneMatch(document::isSameAs)) {
                 Outcome outcome = trail.follow(document);
                 plan.put(document, outcome);
                 if (outcome instanceof Found found) {

@@ -82,6 +82,14 @@ public final class Items {
                 .update();
     }
 
+    /** Gives each item the text at the same index. */
+    public void setTexts(long[] ids, List<String> texts) {
+        db.sql("""
+                update items i set excerpt = d.excerpt, text_words = d.words::tsvector
+                from unnest(?, ?, ?) as d (id, excerpt, words) where i.id = d.id and i.id = any (?)""",
+                ids, Db.array(texts, Items::excerpt), Db.array(texts, Words::vector), ids).update();
+    }
+
     /** Corrects what a search shows and finds. The item does not count as changed. */
     public void reindex(long id, String place, String text) {
         db.sql("update items set place = ?, excerpt = ?, text_words = ?::tsvector where id = ? and (place, excerpt) <> (?, ?)",

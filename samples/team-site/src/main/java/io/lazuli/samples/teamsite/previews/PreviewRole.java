@@ -22,6 +22,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -33,6 +34,9 @@ public final class PreviewRole implements QueueRole {
 
     private static final Logger LOG = LoggerFactory.getLogger(PreviewRole.class);
     private static final Duration TIME_LIMIT = Duration.ofSeconds(60);
+    /** Uploads and their listing come before the search. During a flood of them, only the most urgent documents are read. */
+    private static final int DOCUMENTS_IN_FLOOD = 8;
+    private static final Duration PAUSE_IN_FLOOD = Duration.ofMillis(500);
 
     private interface Work {
         void run() throws IOException, InterruptedException;
@@ -40,6 +44,7 @@ public final class PreviewRole implements QueueRole {
 
     private Backend backend;
     private Backlog backlog;
+    private ShortTexts shortTexts;
     private Sites sites;
     private Storage storage;
     private OfficeBacklog officeBacklog;
@@ -54,6 +59,7 @@ public final class PreviewRole implements QueueRole {
         javax.imageio.ImageIO.setUseCache(false);
         backend = new Backend(context);
         backlog = backend.get(Backlog.class);
+        shortTexts = backend.get(ShortTexts.class);
         sites = backend.get(Sites.class);
         storage = backend.get(Storage.class);
         officeBacklog = backend.get(OfficeBacklog.class);
@@ -65,13 +71,40 @@ public final class PreviewRole implements QueueRole {
     public void onMessage(RoleMessage message, RoleContext context) throws IOException, InterruptedException {
         boolean worked = true;
         while (worked && !context.stopping()) {
+            boolean flooded = backlog.isFlooded();
+            int limit = flooded ? DOCUMENTS_IN_FLOOD : ShortTexts.BATCHES_AT_ONCE * ShortTexts.BATCH_SIZE;
             // A person who waits comes before the search, and that before the previews that nobody has opened.
-            worked = previewNext(true) || readNext() || previewNext(false);
+            worked = previewNext(true) || readNext(limit) || previewNext(false);
+            if (worked && flooded) {
+                context.pause(PAUSE_IN_FLOOD);
+            }
         }
     }
 
-    private boolean readNext() throws IOException, InterruptedException {
-        Optional<Document> next = backlog.take();
+    /** Reads the first document that is due. If that is a short text, the other such texts within the limit go along. */
+    private boolean readNext(int limit) throws IOException, InterruptedException {
+        List<Document> due = backlog.next(limit);
+        if (!due.isEmpty() && ShortTexts.fits(due.getFirst())) {
+            List<Document> texts = due.stream().filter(ShortTexts::fits).toList();
+            List<Document> left = shortTexts.read(texts);
+            boolean worked = left.size() < texts.size();
+            for (Document document : left) {
+                worked |= readAlone(document);
+            }
+            if (worked) {
+                return true;
+            }
+        }
+        for (Document document : due) {
+            if (readAlone(document)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean readAlone(Document document) throws IOException, InterruptedException {
+        Optional<Document> next = backlog.take(document);
         if (next.isPresent()) {
             attempt(next.get().id(), () -> read(next.get()), () -> backlog.giveBack(next.get()));
         }

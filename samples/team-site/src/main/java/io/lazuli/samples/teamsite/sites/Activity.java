@@ -27,6 +27,12 @@ public final class Activity {
                 siteId, actor.name(), verb, subject, url).update();
     }
 
+    /** Makes an entry for each subject, with the address at the same index. */
+    public void recordAll(long siteId, Actor actor, String verb, String[] subjects, String[] urls) {
+        db.sql("insert into activity (site_id, actor_name, verb, subject, url) select ?, ?, ?, * from unnest(?, ?)",
+                siteId, actor.name(), verb, subjects, urls).update();
+    }
+
     /** The newest first. */
     List<Entry> recent(List<Site> sites) {
         return db.sql("""

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.samples.teamsite.base.Seeded;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -42,6 +43,16 @@ class WordsTest {
             String vector = Words.vector(text);
             assertTrue(vector.matches("[\\p{L}\\p{N}\\p{M} ]*"), text);
             assertTrue(List.of(vector.split(" ")).containsAll(Words.Query.of(text).words()), text);
+        }
+    }
+
+    @Test
+    void theIndexHasTheSameWordsThatAPassageFinds() {
+        Random random = Seeded.random();
+        for (int round = 0; round < 2_000; round++) {
+            String text = Seeded.text(random);
+            assertEquals(Words.find(Words.fold(text)).map(word -> word.group() + " ").distinct().collect(Collectors.joining()),
+                    Words.vector(text), text);
         }
     }
 

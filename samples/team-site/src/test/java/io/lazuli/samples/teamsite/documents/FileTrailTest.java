@@ -66,6 +66,17 @@ class FileTrailTest {
     }
 
     @Test
+    void aDocumentWhoseTextIsReadWhileItIsFollowedIsPlannedOnce() {
+        Document read = new Document(offer.id(), offer.siteId(), OFFER, offer.etag(), offer.size(), offer.md5(),
+                offer.writtenAt(), offer.modifiedAt(), offer.changedBy(), offer.revision(), offer.deletions(), null, "", null,
+                offer.readAttempts() + 1, "", false, offer.fileId());
+        files.delete(ADA, OFFER);
+
+        assertEquals(Map.of(offer, new FileTrail.Gone(ADA)), new Relocations(null, null, null, null, null, null)
+                .plan(null, List.of(offer, read), new FileTrail(files::history, Instant.EPOCH)));
+    }
+
+    @Test
     void aDraftThatIsMovedOverTheDocumentOrOntoItsFreedNameIsASave() {
         files.put(ADA, "Sales/lu4711abc.tmp");
         files.move(ADA, "Sales/lu4711abc.tmp", OFFER);

@@ -92,6 +92,10 @@ class TeamSiteIT extends DeployedSite {
     class Documents extends DocumentTests {}
 
     @Nested
+    @Tag(Area.DOCUMENTS)
+    class Bursts extends BurstTests {}
+
+    @Nested
     @Tag(Area.EDITING)
     @Needs({Prerequisite.LANDLOCK, Prerequisite.LIBREOFFICE})
     class Previews extends PreviewTests {}
