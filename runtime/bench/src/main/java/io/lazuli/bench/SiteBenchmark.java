@@ -2,25 +2,19 @@ package io.lazuli.bench;
 
 import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -32,12 +26,7 @@ import picocli.CommandLine.Option;
                 + "Time runs from a request at the gateway to the end of its page.")
 public final class SiteBenchmark implements Callable<Integer> {
 
-    private static final String DEPLOYMENT = "team-site";
-    private static final String PROJECT = "office";
     private static final int ROWS_OF_IMPORT = 10_000;
-    private static final int UPLOADERS = 8;
-    private static final Duration INDEX_TIMEOUT = Duration.ofMinutes(30);
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
     @Option(names = "--distribution", required = true, description = "The distribution to measure.")
     private Path distribution;
@@ -68,7 +57,7 @@ public final class SiteBenchmark implements Callable<Integer> {
     private Path directory;
     private LaunchedCloud cloud;
     private SiteVisitor alice;
-    private String site;
+    private SiteLibrary library;
     private String list;
 
     public static void main(String[] args) {
@@ -76,7 +65,7 @@ public final class SiteBenchmark implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException, ExecutionException {
+    public Integer call() throws IOException, InterruptedException {
         if (rows < 1_000 || documents < 1_000 || rounds < 1) {
             System.err.println("it needs at least 1,000 rows, 1,000 documents and one round");
             return CommandLine.ExitCode.USAGE;
@@ -86,8 +75,8 @@ public final class SiteBenchmark implements Callable<Integer> {
         // Nodes outlive the process that started them, also after Ctrl-C.
         Runtime.getRuntime().addShutdownHook(new Thread(this::cleanUp));
         cloud.up();
-        cloud.lazuli("deploy", DEPLOYMENT, "--project", PROJECT, "--create-databases");
-        try (SiteVisitor owner = new SiteVisitor(cloud, DEPLOYMENT)) {
+        SiteLibrary.deploy(cloud);
+        try (SiteVisitor owner = new SiteVisitor(cloud, SiteLibrary.DEPLOYMENT)) {
             alice = owner;
             Map<String, String> pages = design();
             fill(0, rows / 10, 0, documents / 10);
@@ -108,7 +97,8 @@ public final class SiteBenchmark implements Callable<Integer> {
 
     /** Makes the site and its lists. Returns the pages to measure. */
     private Map<String, String> design() throws IOException, InterruptedException {
-        site = alice.submit("/sites", "name=Sales");
+        String site = alice.submit("/sites", "name=Sales");
+        library = new SiteLibrary(cloud, site);
         String customers = alice.submit(site + "/lists", "name=Customers").replace("/design", "");
         alice.importCsv(customers, SiteData.customers());
         list = alice.submit(site + "/lists", "name=Orders").replace("/design", "");
@@ -134,53 +124,18 @@ public final class SiteBenchmark implements Callable<Integer> {
         return pages;
     }
 
-    private void fill(int firstRow, int endRow, int firstDocument, int endDocument)
-            throws IOException, InterruptedException, ExecutionException {
+    private void fill(int firstRow, int endRow, int firstDocument, int endDocument) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         for (int from = firstRow; from < endRow; from += ROWS_OF_IMPORT) {
             alice.importCsv(list, made.orders(from, Math.min(endRow, from + ROWS_OF_IMPORT)));
         }
-        tell(endRow - firstRow, "rows are imported", startNanos);
-        startNanos = System.nanoTime();
-        upload(firstDocument, endDocument);
-        while (readDocuments() < endDocument) {
-            if (System.nanoTime() - startNanos > INDEX_TIMEOUT.toNanos()) {
-                throw new IOException("only " + readDocuments() + " documents were read in " + INDEX_TIMEOUT);
-            }
-            Thread.sleep(POLL_INTERVAL);
-        }
-        tell(endDocument - firstDocument, "documents are uploaded, listed and searchable", startNanos);
+        tell(endRow - firstRow, "rows are imported", Duration.ofNanos(System.nanoTime() - startNanos));
+        tell(endDocument - firstDocument, "documents are uploaded, listed and searchable",
+                library.addLetters(firstDocument, endDocument).found());
     }
 
-    private static void tell(int count, String what, long startNanos) {
-        System.out.printf(Locale.US, "%,d %s after %.0f s%n", count, what, (System.nanoTime() - startNanos) / 1e9);
-    }
-
-    private void upload(int first, int end) throws IOException, InterruptedException, ExecutionException {
-        URI container = URI.create(cloud.lazuli("blob", "url", site.replace("/sites/", "site-"), "--account", PROJECT,
-                "--permissions", "cw").strip());
-        AtomicInteger next = new AtomicInteger(first);
-        Callable<Void> uploader = () -> {
-            try (HttpConnection blobs = new HttpConnection(container)) {
-                for (int number = next.getAndIncrement(); number < end; number = next.getAndIncrement()) {
-                    if (blobs.exchange(blobs.request("PUT", container.getRawPath() + "/Letters/Letter-" + number + ".txt?"
-                            + container.getRawQuery(), "x-ms-blob-type: BlockBlob\r\n", made.letter(number))) != 201) {
-                        throw new IOException(blobs.body());
-                    }
-                }
-            }
-            return null;
-        };
-        try (ExecutorService threads = Executors.newFixedThreadPool(UPLOADERS)) {
-            for (var done : threads.invokeAll(Collections.nCopies(UPLOADERS, uploader))) {
-                done.get();
-            }
-        }
-    }
-
-    private int readDocuments() throws IOException, InterruptedException {
-        return Integer.parseInt(cloud.lazuli("database", "query", DEPLOYMENT, "--csv",
-                "select count(*) from items where kind = 'DOCUMENT' and excerpt <> ''").lines().toList().getLast());
+    private static void tell(int count, String what, Duration time) {
+        System.out.printf(Locale.US, "%,d %s after %d s%n", count, what, time.toSeconds());
     }
 
     /** The sorted milliseconds of each page. */

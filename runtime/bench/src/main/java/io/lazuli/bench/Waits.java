@@ -52,7 +52,7 @@ final class Waits {
 
             case WAR -> List::of;
 
-            case DOCUMENTS -> List::of;
+            case DOCUMENTS -> new DocumentsWait(side);
 
             case SYNC -> new SyncWait(side);
 
