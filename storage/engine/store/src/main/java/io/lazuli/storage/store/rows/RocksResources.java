@@ -40,6 +40,8 @@ public final class RocksResources implements AutoCloseable {
     private static final int BLOOM_BITS_PER_KEY = 10;
     /** The share of a memtable for a filter, which spares inserts and reads of older rows the search in it. */
     private static final double MEMTABLE_FILTER_SHARE = 0.01;
+    /** A filter of less than a quarter of a block would make each empty memtable take a whole block. */
+    private static final int ARENA_BLOCKS_PER_MEMTABLE = 32;
     private static final int BLOCK_BYTES = 8 << 10;
     /** Indexes and filters are read in pieces of this size: whole ones of a large file would not fit into a shard of a small cache. */
     private static final int INDEX_BLOCK_BYTES = 4 << 10;
@@ -83,6 +85,7 @@ public final class RocksResources implements AutoCloseable {
                 .setMaxWriteBufferNumber(MAX_MEMTABLES)
                 .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE)
                 .setMemtableWholeKeyFiltering(true)
+                .setArenaBlockSize(memtableBytes / ARENA_BLOCKS_PER_MEMTABLE)
                 .setMaxBytesForLevelBase(BASE_LEVEL_MEMTABLES * memtableBytes)
                 .setTargetFileSizeBase(FILE_MEMTABLES * memtableBytes)
                 .setMaxCompactionBytes(COMPACTED_FILES * FILE_MEMTABLES * memtableBytes)
