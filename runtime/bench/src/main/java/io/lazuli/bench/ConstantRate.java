@@ -12,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /** Sends requests by a fixed schedule. Latency counts from when a request was due, so a stall shows in all that it delays. */
@@ -42,12 +43,18 @@ final class ConstantRate {
     /** Returns the latency of each request in nanoseconds. Each endpoint gets one connection, and these take turns. */
     static long[] run(List<URI> endpoints, int perSecond, int seconds, Exchange exchange)
             throws InterruptedException, ExecutionException {
+        return run(endpoints, perSecond, seconds, () -> false, exchange);
+    }
+
+    /** @param done ends it early. The requests that were not sent have a latency of 0 */
+    static long[] run(List<URI> endpoints, int perSecond, int seconds, BooleanSupplier done, Exchange exchange)
+            throws InterruptedException, ExecutionException {
         int connections = endpoints.size();
         long[] latencies = new long[perSecond * seconds];
         long startNanos = System.nanoTime();
         List<Callable<Void>> clients = IntStream.range(0, connections).<Callable<Void>>mapToObj(first -> () -> {
             try (HttpConnection connection = new HttpConnection(endpoints.get(first))) {
-                for (int i = first; i < latencies.length; i += connections) {
+                for (int i = first; i < latencies.length && !done.getAsBoolean(); i += connections) {
                     long dueNanos = startNanos + i * SECOND_NANOS / perSecond;
                     while (dueNanos - System.nanoTime() > 0) {
                         LockSupport.parkNanos(dueNanos - System.nanoTime());

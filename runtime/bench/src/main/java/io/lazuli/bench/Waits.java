@@ -48,9 +48,9 @@ final class Waits {
 
             case UP -> new UpWait(side);
 
-            case UPDATE -> List::of;
+            case UPDATE -> new UpdateWait(side);
 
-            case WAR -> List::of;
+            case WAR -> new WarWait(side);
 
             case DOCUMENTS -> new DocumentsWait(side);
 

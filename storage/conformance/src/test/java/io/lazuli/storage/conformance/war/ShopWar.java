@@ -1,7 +1,5 @@
 package io.lazuli.storage.conformance.war;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -24,14 +22,21 @@ import javax.tools.ToolProvider;
  */
 public final class ShopWar {
 
-    static final Path DISTRIBUTION = Path.of("../../runtime/node/target/lazuli").toAbsolutePath().normalize();
-    static final Path LIBRARIES = Path.of("target/war-libraries").toAbsolutePath();
+    static final Path MODULE = Path.of(System.getProperty("basedir", "")).toAbsolutePath();
+    static final Path DISTRIBUTION = MODULE.resolve("../../runtime/node/target/lazuli").normalize();
+    static final Path LIBRARIES = MODULE.resolve("target/war-libraries");
 
-    private static final Path SOURCES = Path.of("src/test/resources/war");
+    private static final Path SOURCES = MODULE.resolve("src/test/resources/war");
 
     private final Map<String, byte[]> files = new TreeMap<>();
 
     private ShopWar() {}
+
+    /** For the benchmarks, which run it without libraries. @param arguments the file to write, and the version */
+    public static void main(String[] arguments) throws IOException {
+        Path file = Path.of(arguments[0]);
+        compile("javax", file.getParent()).write(file, arguments[1]);
+    }
 
     /** @param api {@code javax} for Spring 5.3 and a JSTL of its own, {@code jakarta} for Spring 6 and Jersey */
     public static ShopWar compile(String api, Path scratch) throws IOException {
@@ -56,7 +61,9 @@ public final class ShopWar {
             arguments.add(Files.writeString(work.resolve(source.getFileName()),
                     Files.readString(source).replace("import javax.", "import " + api + ".")).toString());
         }
-        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)));
+        if (ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)) != 0) {
+            throw new AssertionError("the WAR does not compile");
+        }
         ShopWar war = new ShopWar();
         war.add("WEB-INF/classes/shop/", filesIn(work.resolve("classes/shop")));
         war.add("WEB-INF/lib/", libraries);
