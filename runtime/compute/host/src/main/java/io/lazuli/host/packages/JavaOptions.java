@@ -20,7 +20,7 @@ public final class JavaOptions {
     private static final String CATALINA_OPTS = "CATALINA_OPTS";
     /** A JVM reads this one itself, after its command line. */
     private static final String READ_LAST = "_JAVA_OPTIONS";
-    private static final List<String> VARIABLES =
+    static final List<String> VARIABLES =
             List.of(JAVA_OPTS, CATALINA_OPTS, "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", READ_LAST);
 
     private static final Pattern MAX_HEAP = Pattern.compile("-Xmx.*|-XX:(MaxHeapSize|MaxRAM|MaxRAMPercentage|MaxRAMFraction)=.*");
@@ -30,7 +30,17 @@ public final class JavaOptions {
     private static final Pattern REMOVED = Pattern.compile("-XX:[+-]?((Max)?PermSize|UseConcMarkSweepGC|(Use)?CMS\\w+|UseParNewGC"
             + "|UseParallelOldGC|UseCGroupMemoryLimitForHeap|AggressiveOpts|UseBiasedLocking|PrintGC(Date|Time)Stamps)(=.*)?");
 
+    /** Beside some other options a JVM drops an AOT cache, or refuses to start. */
+    private static final Pattern SUITS_ARCHIVE =
+            Pattern.compile("-(D|Xmx|Xss|XX:Tier).*|-XX:\\+Use(Serial|Parallel|G1)GC|-server", Pattern.DOTALL);
+
     private JavaOptions() {}
+
+    /** Whether all options in these variables are known to work with an AOT cache. */
+    static boolean suitArchive(Map<String, String> environment) {
+        return VARIABLES.stream().flatMap(name -> words(environment.getOrDefault(name, "")).stream())
+                .allMatch(SUITS_ARCHIVE.asMatchPredicate());
+    }
 
     /** The settings whose options the node puts on the role's command line, in that order. */
     public static List<String> variablesOf(RoleOptions role) {

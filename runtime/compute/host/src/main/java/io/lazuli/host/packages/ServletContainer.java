@@ -4,12 +4,16 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.host.StartFailure;
 import io.lazuli.host.WebOptions;
 import io.lazuli.storage.client.SessionContainers;
+import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 
@@ -18,8 +22,15 @@ import java.util.zip.ZipFile;
  *
  * @param arguments follow the options of the JVM
  * @param libraries the folder of the container's jars, which a sandbox must show
+ * @param archive its {@link ServletArchive}, which a sandbox must show too
  */
-public record ServletContainer(List<String> arguments, Path libraries) {
+public record ServletContainer(List<String> arguments, Path libraries, Optional<Path> archive) {
+
+    /** With the default thresholds half of a start's CPU time goes into compiling code that never runs again. */
+    static final List<String> COMPILER_OPTIONS = List.of(
+            "-XX:Tier3InvocationThreshold=1000", "-XX:Tier3MinInvocationThreshold=500", "-XX:Tier3CompileThreshold=10000",
+            "-XX:Tier4InvocationThreshold=100000", "-XX:Tier4MinInvocationThreshold=12000", "-XX:Tier4CompileThreshold=300000",
+            "-XX:Tier4BackEdgeThreshold=800000");
 
     private static final String FOLDER = "servlet";
     /** From this version on a JVM warns of {@code sun.misc.Unsafe}, which the libraries of most WARs use. */
@@ -33,18 +44,37 @@ public record ServletContainer(List<String> arguments, Path libraries) {
         try (ZipFile zip = new ZipFile(packageFile.toFile())) {
             api = ServletApi.of(new WarEntries(zip, web.war()));
         }
-        Path libraries = find(api);
         Path war = web.war().equals(WebOptions.WHOLE_PACKAGE)
                 ? packageFile : workDirectory.toAbsolutePath().resolve(web.war());
-        List<String> arguments = new ArrayList<>(List.of("-cp", libraries + "/*", "io.lazuli.servlet." + api.word() + ".Main",
-                war.toString(), Long.toString(stopTimeoutMillis)));
+        return of(api, war, stopTimeoutMillis, web.storedSessions()
+                ? Optional.of(SessionContainers.nameOf(key.deployment()) + "/" + key.role()) : Optional.empty());
+    }
+
+    /** The jars are sorted, because an archive fits only one order. */
+    static ServletContainer of(ServletApi api, Path war, long stopTimeoutMillis, Optional<String> sessions) throws IOException {
+        Path libraries = find(api);
+        List<Path> jars;
+        try (Stream<Path> files = Files.list(libraries)) {
+            jars = files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+        }
+        List<String> arguments = new ArrayList<>(List.of(
+                "-cp", jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
+                "io.lazuli.servlet." + api.word() + ".Main", war.toString(), Long.toString(stopTimeoutMillis)));
         if (Runtime.version().feature() >= FIRST_JAVA_THAT_WARNS) {
             arguments.addFirst("--sun-misc-unsafe-memory-access=allow");
         }
-        if (web.storedSessions()) {
-            arguments.add(SessionContainers.nameOf(key.deployment()) + "/" + key.role());
+        sessions.ifPresent(arguments::add);
+        return new ServletContainer(List.copyOf(arguments), libraries,
+                ServletArchive.find(System.getProperty("lazuli.role-host-sharing", ""), api, jars));
+    }
+
+    /** The options of the JVM that come before the role's own, given all variables of the process. */
+    public List<String> jvmOptions(Map<String, String> environment) {
+        List<String> options = new ArrayList<>(COMPILER_OPTIONS);
+        if (archive.isPresent() && JavaOptions.suitArchive(environment)) {
+            options.addAll(List.of(ServletArchive.OPTION + archive.get(), "-Xlog:aot*=off,cds*=off"));
         }
-        return new ServletContainer(List.copyOf(arguments), libraries);
+        return options;
     }
 
     /** Beside {@code lib}. A node that runs from the modules of a checkout, as in a test, takes the distribution built there. */
@@ -57,7 +87,7 @@ public record ServletContainer(List<String> arguments, Path libraries) {
                         + "; install Lazuli again, or run 'lazuli build' in its sources"));
     }
 
-    private static Path ownJar() {
+    static Path ownJar() {
         try {
             return Path.of(ServletContainer.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         } catch (URISyntaxException e) {

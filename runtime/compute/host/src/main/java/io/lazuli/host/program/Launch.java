@@ -9,6 +9,7 @@ import io.lazuli.host.packages.IdentityVariables;
 import io.lazuli.host.packages.JavaOptions;
 import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.host.packages.ProgramVariables;
+import io.lazuli.host.packages.ServletContainer;
 import io.lazuli.net.client.TrustFiles;
 import io.lazuli.packing.ProfileWrapper;
 import java.nio.file.Path;
@@ -44,9 +45,9 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
         this(program, arguments, environment, List.of());
     }
 
-    /** @param ofContainer the arguments that make {@code java} run a WAR; empty for other roles */
+    /** @param container empty unless the role runs a WAR */
     static Launch of(CodeSpec code, String connectionString, Map<String, String> ofRun, Map<String, String> inherited,
-            List<String> ofContainer) {
+            Optional<ServletContainer> container) {
         refuseSecretsIn(code.options().command(), code);
         Map<String, String> environment = defaults(inherited);
         addDefaultsOfCloud(environment, code);
@@ -55,7 +56,7 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
         environment.putAll(ofRun);
         List<String> command = code.options().command();
         List<String> arguments = new ArrayList<>(command.stream().skip(1).map(word -> expand(word, environment)).toList());
-        arguments.addAll(ofContainer);
+        container.map(ServletContainer::arguments).ifPresent(arguments::addAll);
         arguments.addAll(code.arguments());
         if (!ProgramCommand.isJava(command)) {
             return new Launch(expand(command.getFirst(), environment), arguments, environment);
@@ -65,6 +66,7 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
                 .flatMap(text -> JavaOptions.applying(text, code.memoryMib()).stream()).toList();
         boolean hidden = !options.isEmpty() && variables.stream().anyMatch(code.grant().secrets()::containsKey);
         arguments.addAll(0, hidden ? List.of(SECRET_OPTIONS) : options);
+        container.ifPresent(present -> arguments.addAll(0, present.jvmOptions(environment)));
         // A JVM reports this variable in the role's log. Its own option needs no such line.
         boolean secret = code.grant().secrets().containsKey(TrustFiles.JAVA_VARIABLE);
         TrustFiles.javaOptionIn(secret ? "" : environment.getOrDefault(TrustFiles.JAVA_VARIABLE, "")).ifPresent(option -> {

@@ -68,7 +68,7 @@ final class PackageProgram implements Program {
             Launch launch = Launch.of(code, run.storage().connectionString(), variables, sandbox.isPresent()
                     ? sandbox.get().environment(run.environment(), System.getenv())
                     : run.environment().ofProgram(System.getenv()),
-                    container.map(ServletContainer::arguments).orElse(List.of()));
+                    container);
             Launch prepared = prepare(launch, files, sandbox);
             if (code.kind() == RoleKind.WEB && port.isTaken()) {
                 return ProgramPort.takenByStranger(code.place());
@@ -85,6 +85,9 @@ final class PackageProgram implements Program {
         sandbox.read(code.jars().jar());
         if (container.isPresent()) {
             sandbox.read(container.get().libraries());
+            if (container.get().archive().isPresent()) {
+                sandbox.read(container.get().archive().get());
+            }
         }
     }
 
