@@ -25,6 +25,10 @@ final class InstanceWatch {
 
     static final String TIMEOUT_HELP = "How long to wait at most (default: until the instances are ready or one has failed).";
 
+    /** Polls take CPU time from instances that start on the same machine, so the pause grows to this part of the wait. */
+    private static final int PAUSE_PARTS = 8;
+    private static final long MAX_PAUSE_MILLIS = 400;
+
     private InstanceWatch() {}
 
     /**
@@ -61,7 +65,8 @@ final class InstanceWatch {
                         return Optional.of(notReady(name, timeoutSeconds));
                     }
                     console.progress(progress(deployment, instances));
-                    long untilMillis = nowMillis + Math.min(provingMillis, StartJudge.WORKER_READY_MILLIS);
+                    long untilMillis = nowMillis + (provingMillis > 0 ? Math.min(provingMillis, StartJudge.WORKER_READY_MILLIS)
+                            : Math.min(nowMillis / PAUSE_PARTS, MAX_PAUSE_MILLIS));
                     do {
                         Processes.pause();
                     } while (elapsedMillis.getAsLong() < Math.min(untilMillis, maxMillis));

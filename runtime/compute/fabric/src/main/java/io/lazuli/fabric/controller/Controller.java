@@ -269,10 +269,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             case ListCustomHosts list -> list.replyTo().tell(startup.isLoading() ? starting() : names.customHosts());
             case ListHoldings list -> list.replyTo().tell(
                     startup.isLoading() ? starting() : new ControllerReply.Holdings(names.holdings(list.packageDigest())));
-            case UpdateAnswered answered -> {
-                updates.onAnswered(answered.name());
-                answered.state().ifPresent(this::takeNote);
-            }
+            case UpdateAnswered answered -> onUpdateAnswered(answered);
             case CancelRegistration cancel -> names.cancel(cancel);
             case DesiredChanged changed -> onDesiredChanged(changed);
             case ListDeployments list -> list.replyTo().tell(
@@ -351,6 +348,16 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         }
     }
 
+    /** The next step begins at once. The timer stays, so that the steps of many updates still share their plans. */
+    private void onUpdateAnswered(UpdateAnswered answered) {
+        boolean wasDue = plans.isPlanDue();
+        updates.onAnswered(answered.name());
+        answered.state().ifPresent(this::takeNote);
+        if (!wasDue && plans.isPlanDue()) {
+            plans.plan();
+        }
+    }
+
     private void onDesiredChanged(DesiredChanged changed) {
         takeNote(changed.state());
         changed.replyTo().tell(new Acknowledged());
@@ -416,6 +423,10 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         }
         if (fleet.report(report)) {
             news();
+            if (startup.isRunning()) {
+                // An instance's time of being Ready counts from this call.
+                plans.driveUpdates();
+            }
         }
     }
 

@@ -62,9 +62,13 @@ final class PlanDriver {
 
     /** Changes within the delay share one plan. */
     void planSoon() {
-        if (!timers.isTimerActive(Tick.PLAN)) {
+        if (!isPlanDue()) {
             timers.startSingleTimer(Tick.PLAN, Tick.PLAN, planDelay);
         }
+    }
+
+    boolean isPlanDue() {
+        return timers.isTimerActive(Tick.PLAN);
     }
 
     void plan() {

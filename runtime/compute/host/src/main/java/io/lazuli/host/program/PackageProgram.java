@@ -42,7 +42,7 @@ final class PackageProgram implements Program {
         this.volumes = run.volumes();
         this.log = run.log();
         this.machine = machine;
-        this.port = new ProgramPort(machine, code.place().host(), code.place().port(), code.grant().network().isPresent());
+        this.port = new ProgramPort(machine, code.place(), code.grant().network().isPresent());
     }
 
     @Override

@@ -3,15 +3,17 @@ package io.lazuli.host.program;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.program.ProcFiles.Listener;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds out who listens where a web program shall. Blocks. */
+/** Finds out who listens where a web program shall. Blocks; for one thread. */
 final class ProgramPort {
 
     /** {@code HIDDEN}: somebody listens, and the machine does not say who. */
@@ -26,11 +28,14 @@ final class ProgramPort {
     private final int port;
     /** No stranger can listen there. */
     private final boolean ownNetwork;
+    private final String localHost;
+    private boolean closed = true;
 
-    ProgramPort(Machine machine, String host, int port, boolean ownNetwork) {
+    ProgramPort(Machine machine, CodePlace place, boolean ownNetwork) {
         this.machine = machine;
-        this.host = host;
-        this.port = port;
+        this.host = place.host();
+        this.localHost = place.localHost();
+        this.port = place.port();
         this.ownNetwork = ownNetwork;
     }
 
@@ -57,6 +62,11 @@ final class ProgramPort {
         if (ownNetwork) {
             return sockets(ProcFiles.listenersAround(group.pid())).isEmpty() ? Owner.NOBODY : Owner.PROGRAM;
         }
+        // The kernel's tables list all connections of the machine, which takes too long for each poll.
+        closed = closed && refuses();
+        if (closed) {
+            return Owner.NOBODY;
+        }
         List<String> before = sockets();
         if (before.isEmpty()) {
             return Owner.NOBODY;
@@ -70,6 +80,15 @@ final class ProgramPort {
             return Owner.NOBODY;
         }
         return own.complete() ? Owner.STRANGER : Owner.HIDDEN;
+    }
+
+    private boolean refuses() {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(new InetSocketAddress(localHost, port), CONNECT_TIMEOUT_MILLIS);
+            return false;
+        } catch (IOException e) {
+            return e instanceof ConnectException;
+        }
     }
 
     /** The other addresses and ports on which the program listens, for people; none without {@code /proc}. */
