@@ -39,7 +39,6 @@ final class UpdateWait implements WaitTrial {
     public List<WaitFigure> round() throws IOException, InterruptedException {
         LaunchedCloud cloud = side.cloud(NODES);
         try {
-            cloud.lazuli("prepare");
             cloud.up();
             Workload.QUEUE_PUT.prepare(queue(cloud));
             cloud.lazuli("deploy", version(cloud, "one"), "--name", "shop");

@@ -64,7 +64,6 @@ final class WarWait implements WaitTrial {
     private Duration inCloud() throws IOException, InterruptedException {
         LaunchedCloud cloud = side.cloud(NODES);
         try {
-            cloud.lazuli("prepare");
             cloud.up();
             cloud.lazuli("deploy", "soap", "--count", "web=2");
             FutureTask<String> deploy =

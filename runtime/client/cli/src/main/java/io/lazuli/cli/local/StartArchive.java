@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,8 @@ public final class StartArchive {
     private static final int FIRST_JAVA_WITH_AOT = 25;
     /** It limits its own time. */
     private static final String ROLE_HOST_RECORDER = "io.lazuli.host.process.RoleHostArchive";
+    private static final String SERVLET_RECORDER = "io.lazuli.host.packages.ServletArchive";
+    private static final String SERVLET_PREFIX = "servlet-";
     /** Between the ports of all clouds whose offset is a multiple of 100, since one of them may start meanwhile. */
     private static final int REHEARSAL_PORT_OFFSET = 5_005;
     /** The owner's options that an archive must fit. Others may name ports and files of the real cloud. */
@@ -100,7 +103,19 @@ public final class StartArchive {
     }
 
     boolean isComplete() throws IOException {
-        return isCurrent(NAME) && isCurrent(ROLE_HOST_NAME);
+        return isCurrent(NAME) && isCurrent(ROLE_HOST_NAME) && servletApisWithoutArchive().isEmpty();
+    }
+
+    /** Servlet containers get only AOT caches, and only where role hosts have one. */
+    private List<String> servletApisWithoutArchive() throws IOException {
+        List<String> apis = new ArrayList<>();
+        for (String api : List.of("jakarta", "javax")) {
+            if (Files.isDirectory(libraries.resolveSibling("servlet").resolve(api))
+                    && Files.exists(Kind.AOT.of(directory.resolve(ROLE_HOST_NAME))) && !isCurrent(SERVLET_PREFIX + api)) {
+                apis.add(api);
+            }
+        }
+        return apis;
     }
 
     /** The recorder's launcher does the same, but the next command may be quicker, and would record in the foreground. */
@@ -133,8 +148,12 @@ public final class StartArchive {
             recordBest(ROLE_HOST_NAME, this::recordRoleHost, note);
             if (ofNodes) {
                 recordBest(NAME, this::recordNode, note);
+                for (String api : servletApisWithoutArchive()) {
+                    record(SERVLET_PREFIX + api, Kind.AOT,
+                            (kind, fresh, scratch) -> runRecorder(SERVLET_PREFIX + api, SERVLET_RECORDER, fresh, scratch, api));
+                }
             }
-        } catch (IOException | CliException e) {
+        } catch (IOException | UncheckedIOException | CliException e) {
             note.accept(failureNote(e));
         }
     }
@@ -228,15 +247,18 @@ public final class StartArchive {
     }
 
     private void recordRoleHost(Kind kind, Path fresh, Path scratch) throws IOException {
-        Path log = directory.resolve("role-host.log");
+        runRecorder(ROLE_HOST_NAME, ROLE_HOST_RECORDER, fresh, scratch, kind.extension);
+    }
+
+    private void runRecorder(String name, String mainClass, Path fresh, Path scratch, String variant) throws IOException {
+        Path log = directory.resolve(name + ".log");
         try {
             Process recorder = new ProcessBuilder(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC", "-XX:-UsePerfData",
-                    "-XX:TieredStopAtLevel=1", "-cp", libraries + "/*", ROLE_HOST_RECORDER, fresh.toString(), scratch.toString(),
-                    kind.extension)
+                    "-XX:TieredStopAtLevel=1", "-cp", libraries + "/*", mainClass, fresh.toString(), scratch.toString(), variant)
                     .redirectErrorStream(true).redirectOutput(log.toFile()).start();
             if (recorder.waitFor() != 0 || Files.notExists(fresh)) {
-                throw new CliException("a role host that was started for it failed; see " + log);
+                throw new CliException("a JVM that was started for it failed; see " + log);
             }
         } catch (InterruptedException e) {
             throw new CliException("interrupted");

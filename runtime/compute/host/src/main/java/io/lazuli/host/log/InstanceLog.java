@@ -34,7 +34,6 @@ public final class InstanceLog implements AutoCloseable {
     /** Longest text of one record; what is beyond is cut. */
     static final int MAX_RECORD_CHARS = 16 << 10;
 
-    private static final System.Logger LOGGER = System.getLogger(InstanceLog.class.getName());
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
     private final Path file;
@@ -172,10 +171,15 @@ public final class InstanceLog implements AutoCloseable {
                 out.close();
             }
         } catch (IOException e) {
-            LOGGER.log(System.Logger.Level.WARNING, "cannot close " + file, e);
+            logger().log(System.Logger.Level.WARNING, "cannot close " + file, e);
         } finally {
             out = null;
             lock.unlock();
         }
+    }
+
+    /** Not a constant: the JDK opens all jars for its first logger, which would delay the start of each role host. */
+    private static System.Logger logger() {
+        return System.getLogger(InstanceLog.class.getName());
     }
 }

@@ -49,8 +49,10 @@ public final class RoleHostArchive {
     public static void main(String[] args) throws IOException, InterruptedException {
         Path scratch = Path.of(args[1]).toAbsolutePath();
         if (args.length > 2 && args[2].equals("aot")) {
+            // With profiles in the cache each start would compile what only starts run.
             rehearse(Stream.concat(RoleHostCommandLine.AOT_OPTIONS.stream(),
-                    Stream.of("-XX:AOTCacheOutput=" + Path.of(args[0]).toAbsolutePath())).toList(), scratch);
+                    Stream.of("-XX:-AOTRecordTraining", "-XX:AOTCacheOutput=" + Path.of(args[0]).toAbsolutePath())).toList(),
+                    scratch);
             return;
         }
         rehearse(List.of("-XX:DumpLoadedClassList=" + CLASS_LIST), scratch);
