@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * The archive from which nodes start several times faster: an AOT cache where the JDK can record one, else a class data
  * archive. It fits one distribution and one JDK, so it is recorded on the machine: a node of a throw-away cloud is started, used
  * a little and stopped. Nodes start without it too, so nothing here may fail a command. Role hosts have an archive of their own,
- * which a program of the node's records.
+ * which a program of the node's records. So have the two servlet containers.
  */
 public final class StartArchive {
 
@@ -106,12 +106,14 @@ public final class StartArchive {
         return isCurrent(NAME) && isCurrent(ROLE_HOST_NAME) && servletApisWithoutArchive().isEmpty();
     }
 
-    /** Servlet containers get only AOT caches, and only where role hosts have one. */
+    /** Servlet containers get only AOT caches, and only where role hosts have one. An upgrade does not wait for them. */
     private List<String> servletApisWithoutArchive() throws IOException {
+        if (!Files.exists(Kind.AOT.of(directory.resolve(ROLE_HOST_NAME))) || Files.exists(libraries.resolveSibling("staged"))) {
+            return List.of();
+        }
         List<String> apis = new ArrayList<>();
         for (String api : List.of("jakarta", "javax")) {
-            if (Files.isDirectory(libraries.resolveSibling("servlet").resolve(api))
-                    && Files.exists(Kind.AOT.of(directory.resolve(ROLE_HOST_NAME))) && !isCurrent(SERVLET_PREFIX + api)) {
+            if (Files.isDirectory(libraries.resolveSibling("servlet").resolve(api)) && !isCurrent(SERVLET_PREFIX + api)) {
                 apis.add(api);
             }
         }
