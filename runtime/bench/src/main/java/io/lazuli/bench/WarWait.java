@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * The first answer of the Spring WAR of {@code ApplicationsIT}, with two instances on three nodes that run the SOAP sample.
- * The peer is one process of the same Jetty with all its defaults, alone on the machine.
+ * The peer is one process of the same Jetty with its defaults, alone on the machine.
  */
 final class WarWait implements WaitTrial {
 
@@ -27,7 +27,13 @@ final class WarWait implements WaitTrial {
             <Configure class="org.eclipse.jetty.server.Server">
               <Arg><New class="java.net.InetSocketAddress"><Arg>127.0.0.1</Arg><Arg type="int">%d</Arg></New></Arg>
               <Set name="handler">
-                <New class="org.eclipse.jetty.ee8.webapp.WebAppContext"><Set name="war">spring.war</Set></New>
+                <New class="org.eclipse.jetty.ee8.webapp.WebAppContext">
+                  <Set name="war">spring.war</Set>
+                  <Set name="throwUnavailableOnStartupException">true</Set>
+                  <Get name="securityHandler">
+                    <Set name="loginService"><New class="org.eclipse.jetty.security.EmptyLoginService"/></Set>
+                  </Get>
+                </New>
               </Set>
             </Configure>
             """;
