@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * How one role host is started. Blocks.
@@ -19,19 +20,12 @@ record RoleHostLaunch(List<String> command, RoleEnvironment environment, Path di
 
     /** The empty line tells the node that the sandbox stands. The answer tells that the node has found the process. */
     private static final List<String> GREETING = List.of("/bin/sh", "-c", "echo; read -r found && exec \"$@\"", "role-host");
-    /**
-     * Linux shares the CPU among sessions, so a role host in that of a busy node would get the share of one of its threads.
-     * A child of the JVM leads no group, and so keeps its pid.
-     */
-    private static final List<String> SETSID = List.of("/usr/bin/setsid", "/bin/setsid");
 
     /** @param greeting whether the process first prints an empty line, and waits for one */
     ProcessBuilder plain(boolean greeting) throws IOException {
-        List<String> words = new ArrayList<>();
-        SETSID.stream().filter(program -> Files.isExecutable(Path.of(program))).findFirst().ifPresent(words::add);
-        words.addAll(greeting ? GREETING : List.of());
-        words.addAll(command);
-        ProcessBuilder builder = new ProcessBuilder(words).directory(Files.createDirectories(directory).toFile());
+        ProcessBuilder builder = new ProcessBuilder(
+                greeting ? Stream.concat(GREETING.stream(), command.stream()).toList() : command)
+                .directory(Files.createDirectories(directory).toFile());
         builder.environment().entrySet()
                 .removeIf(variable -> !environment.reachesRoleHost(variable.getKey(), variable.getValue()));
         return builder;

@@ -38,7 +38,7 @@ final class RoleHostProcess {
     private static final int MAX_ERROR_LINE_BYTES = 16 << 10;
     private static final long STACK_BYTES = 256 << 10;
     private static final long LAST_WORDS_MILLIS = 2_000;
-    /** A service manager signals the node and its role hosts together. The node hears it within this time. */
+    /** A terminal or a service manager signals the node and its role hosts together. The node hears it within this time. */
     private static final long SHARED_SIGNAL_MILLIS = 1_000;
 
     interface Listener {

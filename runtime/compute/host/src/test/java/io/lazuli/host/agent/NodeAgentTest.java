@@ -18,7 +18,6 @@ import io.lazuli.host.packages.RoleJarBuilder;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.testsupport.Area;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,8 +29,6 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -155,16 +152,6 @@ class NodeAgentTest extends AgentFixture {
         assign(1);
         awaitGone("d/r/0");
         assertTrue(isolation == Isolation.NODE || awaitDeath(ready.pid()));
-    }
-
-    @Test
-    @EnabledOnOs(OS.LINUX)
-    void aRoleHostLeadsASessionOfItsOwn() throws IOException {
-        assign(1, spec("d/r/0", 1, "Steady", Isolation.SERVICE));
-        long pid = await("d/r/0", status -> status.state() == InstanceState.READY).pid();
-        String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
-        // Its parent, its group and its session.
-        assertTrue(stat.contains(" " + ProcessHandle.current().pid() + " " + pid + " " + pid + " "), stat);
     }
 
     @Test
