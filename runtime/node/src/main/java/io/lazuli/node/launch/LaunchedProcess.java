@@ -191,7 +191,7 @@ public final class LaunchedProcess implements NodeProcess {
         }
     }
 
-    /** The archive of nodes needs a temporary cloud without sign-in, which must not run beside a production node. */
+    /** The archive of nodes needs a temporary cloud, which would take memory and ports beside a production node. */
     @Override
     public void prepare(String next) {
         if (!next.equals(VersionDirectory.INSTALLED) && prepared.add(next)) {

@@ -1,6 +1,7 @@
 package io.lazuli.cli.local;
 
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.config.JvmFacts;
 import io.lazuli.kernel.files.DurableFiles;
 import java.io.File;
 import java.io.IOException;
@@ -27,7 +28,9 @@ public final class BackgroundRecording {
     private static final String LOWER_SESSION =
             "{ echo 19 > /proc/self/autogroup; echo 1000 > /proc/self/oom_score_adj; } 2>/dev/null; exec \"$@\"";
     /** For a further node and the JVM that writes its archive. */
-    private static final long NEEDED_MEMORY_KIB = 1_500_000;
+    private static final long MIN_AVAILABLE_BYTES = 1_500_000_000;
+    /** The same with room for the cloud. In a container, only this follows its limit. */
+    private static final long MIN_MEMORY_BYTES = 3_000_000_000L;
     /** A process may start a child between the scan and its own end. */
     private static final int MAX_KILL_ROUNDS = 3;
 
@@ -54,7 +57,8 @@ public final class BackgroundRecording {
             try (CloudDirectory.Lock ignored = cloud.lock()) {
                 if (cloud.nodes().stream().anyMatch(node -> node.process().isPresent())
                         && start(List.of("/bin/sh", System.getProperty("lazuli.launcher"), "prepare"), archive)) {
-                    note.accept("lazuli: preparing fast starts in the background (once); 'lazuli prepare' waits for that");
+                    note.accept("lazuli: preparing fast starts in the background (once); 'lazuli prepare' waits for that; log: "
+                            + archive.log());
                 }
             }
         } catch (IOException | CliException e) {
@@ -62,10 +66,10 @@ public final class BackgroundRecording {
         }
     }
 
-    private static boolean lacksMemory() throws IOException {
-        Path memory = Path.of("/proc/meminfo");
-        return Files.isReadable(memory) && Files.readAllLines(memory).stream().filter(line -> line.startsWith("MemAvailable:"))
-                .anyMatch(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) < NEEDED_MEMORY_KIB);
+    private static boolean lacksMemory() {
+        JvmFacts machine = JvmFacts.ofThisProcess();
+        return (machine.availableBytes() > 0 && machine.availableBytes() < MIN_AVAILABLE_BYTES)
+                || (machine.memoryBytes() > 0 && machine.memoryBytes() < MIN_MEMORY_BYTES);
     }
 
     /** Returns false if a recording runs already. */

@@ -76,7 +76,8 @@ public final class CloudStopper {
         }
     }
 
-    private void endRecording() {
+    /** Ends the cloud's {@link BackgroundRecording}, as a stop does. */
+    public void endRecording() {
         try {
             new BackgroundRecording(cloud).end();
         } catch (IOException | UncheckedIOException e) {

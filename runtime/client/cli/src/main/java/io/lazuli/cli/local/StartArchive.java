@@ -44,15 +44,14 @@ public final class StartArchive {
     private static final String SERVLET_PREFIX = "servlet-";
     /** Between the ports of all clouds whose offset is a multiple of 100, since one of them may start meanwhile. */
     private static final int REHEARSAL_PORT_OFFSET = 5_005;
-    /** The owner's options that an archive must fit. Others may name ports and files of the real cloud. */
-    private static final Pattern HEAP_OPTION = Pattern.compile("-Xm[snx].*|-XX:[+-](Use|Unlock).*");
+    /** The owner's options that an archive must fit, or a start needs. Others may name ports and files of the real cloud. */
+    private static final Pattern KEPT_OPTION = Pattern.compile(
+            "(-Xm[snx]|-XX:[+-](Use|Unlock|CompactStrings)|-XX:ObjectAlignment|--add-[a-z]+=|-Djava\\.io\\.tmpdir=).*");
     /** If the node signed a certificate, each start from its archive would verify the jars of Bouncy Castle. */
     private static final String WITHOUT_ISSUER = "-Dlazuli.tls.issuer=";
     /** It has the process id of its recorder in its name. The launcher follows the same rule. */
     private static final Pattern UNFINISHED = Pattern.compile("[a-z-]+\\.(?:aot|jsa)\\.([0-9]{1,10})(?:\\..*)?");
     private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(10);
-    /** In the background, a recording that fails later than this may only have been starved by the cloud. */
-    private static final Duration STARVED_AFTER = Duration.ofSeconds(60);
     /** For the start of the node, and again for its stop, at which it writes the archive. */
     private static final long TIMEOUT_MILLIS = 120_000;
     private static final long BACKGROUND_TIMEOUT_MILLIS = 1_800_000;
@@ -182,15 +181,13 @@ public final class StartArchive {
         if (isCurrent(name)) {
             return;
         }
-        long beginNanos = System.nanoTime();
         for (Kind kind : Runtime.version().feature() >= FIRST_JAVA_WITH_AOT ? List.of(Kind.values()) : List.of(Kind.CLASS_DATA)) {
             try {
                 record(name, kind, recorder);
                 return;
             } catch (IOException | UncheckedIOException | CliException e) {
-                // The weaker archive would stay for good, while the next start can try the better one again.
-                boolean starved = background.isPresent() && System.nanoTime() - beginNanos > STARVED_AFTER.toNanos();
-                if (kind == Kind.CLASS_DATA || starved) {
+                // Beside a cloud the cause may be a passing lack of memory or time, and the weaker archive would stay for good.
+                if (kind == Kind.CLASS_DATA || background.isPresent()) {
                     note.accept(failureNote(e));
                     return;
                 }
@@ -236,7 +233,7 @@ public final class StartArchive {
         NodeLauncher launcher = NodeLauncher.shipped(Map.of(
                 "LAZULI_RECORD_OPTION", kind.recordOption + fresh,
                 "LAZULI_NODE_OPTS", Stream.of(System.getenv().getOrDefault("LAZULI_NODE_OPTS", "").split("\\s+"))
-                        .filter(HEAP_OPTION.asMatchPredicate()).collect(Collectors.joining(" ", "", " " + WITHOUT_ISSUER)),
+                        .filter(KEPT_OPTION.asMatchPredicate()).collect(Collectors.joining(" ", "", " " + WITHOUT_ISSUER)),
                 "LAZULI_REHEARSAL_OF", Long.toString(ProcessHandle.current().pid())));
         long timeoutMillis = background.isPresent() ? BACKGROUND_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
         List<LocalNode> nodes = new CloudStarter(cloud, background.isPresent() ? launcher.inThisSession() : launcher, line -> {})

@@ -205,6 +205,7 @@ public final class UpCommand extends CloudCommand {
             }
             if (running.isEmpty()) {
                 Runtime.getRuntime().removeShutdownHook(stop);
+                new CloudStopper(cloud, console()::note).endRecording();
                 console().note("All nodes have ended.");
                 return 1;
             }
