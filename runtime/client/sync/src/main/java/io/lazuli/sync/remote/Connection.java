@@ -42,13 +42,13 @@ public final class Connection implements AutoCloseable {
     private record Route(Access access, StorageClient owner, StorageClient client, long madeNanos) {}
 
     /** The cloud's time at an instant of this machine. */
-    private record Reading(String httpDate, long nanos) {}
+    private record Reading(String httpDate, Instant cloudTime, long nanos) {}
 
     private final RemoteLocation location;
     private final Supplier<Optional<Access>> finder;
     private final AtomicBoolean doubted = new AtomicBoolean();
     private volatile Route route;
-    private volatile Reading reading = new Reading("", System.nanoTime());
+    private volatile Reading reading = new Reading("", Instant.EPOCH, System.nanoTime());
 
     /** @param finder gives what would work now, or nothing if it cannot tell */
     public Connection(RemoteLocation location, Access access, Supplier<Optional<Access>> finder) {
@@ -86,7 +86,7 @@ public final class Connection implements AutoCloseable {
             if (answer.isFaultOfService() || Refusals.isOfCredential(answer)) {
                 doubted.set(true);
             }
-            answer.header("Date").ifPresent(date -> reading = new Reading(date, System.nanoTime()));
+            answer.header("Date").ifPresent(this::readClock);
             return answer;
         } catch (IOException e) {
             doubted.set(true);
@@ -159,10 +159,17 @@ public final class Connection implements AutoCloseable {
         return both.isEmpty() ? "" : "?" + both;
     }
 
+    private void readClock(String httpDate) {
+        if (!httpDate.equals(reading.httpDate())) {
+            HttpDates.parse(httpDate)
+                    .ifPresent(millis -> reading = new Reading(httpDate, Instant.ofEpochMilli(millis), System.nanoTime()));
+        }
+    }
+
     /** By the last answer, so that this machine's clock does not matter. */
     Instant cloudTime() {
         Reading last = reading;
-        return Instant.ofEpochMilli(HttpDates.parse(last.httpDate()).orElse(0)).plusNanos(System.nanoTime() - last.nanos());
+        return last.cloudTime().plusNanos(System.nanoTime() - last.nanos());
     }
 
     @Override
