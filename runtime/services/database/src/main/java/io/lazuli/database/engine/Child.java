@@ -101,6 +101,8 @@ final class Child {
                 stdin.write(input.getBytes(StandardCharsets.UTF_8));
             }
             meanwhile.run();
+            // It may have waited for that work.
+            lastOutputNanos = System.nanoTime();
             while (!awaitExit(maxSilence.minusNanos(System.nanoTime() - lastOutputNanos))) {
                 if (System.nanoTime() - lastOutputNanos >= maxSilence.toNanos()) {
                     throw new IOException(name + " has made no progress for " + maxSilence.toSeconds() + " s");
