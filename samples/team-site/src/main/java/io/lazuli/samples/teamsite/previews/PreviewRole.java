@@ -74,7 +74,10 @@ public final class PreviewRole implements QueueRole {
             boolean flooded = backlog.isFlooded();
             int limit = flooded ? DOCUMENTS_IN_FLOOD : ShortTexts.BATCHES_AT_ONCE * ShortTexts.BATCH_SIZE;
             // A person who waits comes before the search, and that before the previews that nobody has opened.
-            worked = previewNext(true) || readNext(limit) || previewNext(false);
+            if (previewNext(true)) {
+                continue;
+            }
+            worked = readNext(limit, context) || previewNext(false);
             if (worked && flooded) {
                 context.pause(PAUSE_IN_FLOOD);
             }
@@ -82,14 +85,14 @@ public final class PreviewRole implements QueueRole {
     }
 
     /** Reads the first document that is due. If that is a short text, the other such texts within the limit go along. */
-    private boolean readNext(int limit) throws IOException, InterruptedException {
+    private boolean readNext(int limit, RoleContext context) throws IOException, InterruptedException {
         List<Document> due = backlog.next(limit);
         if (!due.isEmpty() && ShortTexts.fits(due.getFirst())) {
             List<Document> texts = due.stream().filter(ShortTexts::fits).toList();
             List<Document> left = shortTexts.read(texts);
             boolean worked = left.size() < texts.size();
             for (Document document : left) {
-                worked |= readAlone(document);
+                worked |= context.stopping() || readAlone(document);
             }
             if (worked) {
                 return true;
