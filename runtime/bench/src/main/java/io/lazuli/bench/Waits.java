@@ -39,36 +39,23 @@ final class Waits {
     private static WaitTrial trial(Kind kind, WaitSide side) {
         return switch (kind) {
             case STATUS -> new StatusWait(side);
-
             case DEV -> new DevWait(side);
-
             case FIRST_UP -> new FirstUpWait(side);
-
             case CLONE -> new CloneWait(side);
-
             case UP -> new UpWait(side);
-
             case UPDATE -> new UpdateWait(side);
-
             case WAR -> new WarWait(side);
-
             case DOCUMENTS -> new DocumentsWait(side);
-
             case SYNC -> new SyncWait(side);
-
             case REQUESTS -> new RequestsWait(side);
-
             case BLOBS -> new BlobsWait(side);
-
             case ENTITIES -> new EntityWait(side);
-
             case RESTORE -> new RestoreWait(side);
-
             case IDLE -> new IdleWait(side);
         };
     }
 
-    /** Prints the table. Returns false if a trial of the first distribution has failed; an older one may lack what a trial needs. */
+    /** Prints the table. Returns false if a trial of the first distribution has failed. An older one may lack a feature. */
     boolean measure(Collection<Kind> kinds) throws IOException, InterruptedException {
         WaitTable table = new WaitTable(distributions.size() > 1);
         boolean passed = true;
