@@ -138,13 +138,19 @@ public final class Main implements Runnable, GlobalOptions {
                 .execute(arguments);
     }
 
-    /** Only global options come before a command, and each has one value. */
+    /** The index of the first argument from {@code start} on that is neither a global option nor its one value. */
+    private static int skipGlobalOptions(String[] arguments, int start) {
+        int index = start;
+        while (index < arguments.length && GLOBAL_OPTIONS.contains(arguments[index].split("=", 2)[0])) {
+            index += arguments[index].contains("=") ? 1 : 2;
+        }
+        return index;
+    }
+
     private static boolean isCommand(String[] arguments, String... words) {
         int index = 0;
         for (String word : words) {
-            while (index < arguments.length && arguments[index].startsWith("--")) {
-                index += arguments[index].contains("=") ? 1 : 2;
-            }
+            index = skipGlobalOptions(arguments, index);
             if (index >= arguments.length || !arguments[index++].equals(word)) {
                 return false;
             }
@@ -168,10 +174,7 @@ public final class Main implements Runnable, GlobalOptions {
 
     /** Has only the command that the first word names, if that is enough: to describe all takes longer than most of them run. */
     CommandLine commandLine(String... arguments) {
-        int index = 0;
-        while (index < arguments.length && GLOBAL_OPTIONS.contains(arguments[index].split("=", 2)[0])) {
-            index += arguments[index].contains("=") ? 1 : 2;
-        }
+        int index = skipGlobalOptions(arguments, 0);
         String first = index >= arguments.length || arguments[index].equals(CompletionCommand.NAME) ? "" : arguments[index];
         List<Class<?>> all = services.stream().flatMap(service -> service.commands().stream()).toList();
         CommandLine line = new CommandLine(this);

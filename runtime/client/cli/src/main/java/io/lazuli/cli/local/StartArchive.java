@@ -112,7 +112,8 @@ public final class StartArchive {
         }
         List<String> apis = new ArrayList<>();
         for (String api : List.of("jakarta", "javax")) {
-            if (Files.isDirectory(libraries.resolveSibling("servlet").resolve(api)) && !isCurrent(SERVLET_PREFIX + api)) {
+            Path jars = libraries.resolveSibling("servlet").resolve(api);
+            if (Files.isDirectory(jars) && !isCurrent(SERVLET_PREFIX + api, jars)) {
                 apis.add(api);
             }
         }
@@ -150,8 +151,7 @@ public final class StartArchive {
             if (ofNodes) {
                 recordBest(NAME, this::recordNode, note);
                 for (String api : servletApisWithoutArchive()) {
-                    record(SERVLET_PREFIX + api, Kind.AOT,
-                            (kind, fresh, scratch) -> runRecorder(SERVLET_PREFIX + api, SERVLET_RECORDER, fresh, scratch, api));
+                    recordServlet(api, note);
                 }
             }
         } catch (IOException | UncheckedIOException | CliException e) {
@@ -200,11 +200,11 @@ public final class StartArchive {
     void record(String name, Kind kind, Recorder recorder) throws IOException {
         Path archive = kind.of(directory.resolve(name));
         Path fresh = Path.of(archive + "." + ProcessHandle.current().pid());
-        long builtAtMillis = builtAtMillis();
+        long builtAtMillis = builtAtMillis(libraries);
         try {
             Rehearsal.run(background.orElse(Path.of(System.getProperty("java.io.tmpdir"))),
                     scratch -> recorder.record(kind, fresh, scratch));
-            if (builtAtMillis == builtAtMillis()) {
+            if (builtAtMillis == builtAtMillis(libraries)) {
                 publish(fresh, archive);
             }
         } finally {
@@ -214,13 +214,17 @@ public final class StartArchive {
     }
 
     private boolean isCurrent(String name) throws IOException {
-        long builtAtMillis = builtAtMillis();
+        return isCurrent(name, libraries);
+    }
+
+    private boolean isCurrent(String name, Path jars) throws IOException {
+        long builtAtMillis = builtAtMillis(jars);
         return Stream.of(Kind.values()).map(kind -> kind.of(directory.resolve(name)).toFile())
                 .anyMatch(archive -> archive.exists() && archive.lastModified() >= builtAtMillis);
     }
 
-    private long builtAtMillis() throws IOException {
-        try (Stream<Path> files = Files.list(libraries)) {
+    private static long builtAtMillis(Path jars) throws IOException {
+        try (Stream<Path> files = Files.list(jars)) {
             return files.mapToLong(file -> file.toFile().lastModified()).max().orElse(0);
         }
     }
@@ -247,6 +251,15 @@ public final class StartArchive {
 
     private void recordRoleHost(Kind kind, Path fresh, Path scratch) throws IOException {
         runRecorder(ROLE_HOST_NAME, ROLE_HOST_RECORDER, fresh, scratch, kind.extension);
+    }
+
+    private void recordServlet(String api, Consumer<String> note) {
+        String name = SERVLET_PREFIX + api;
+        try {
+            record(name, Kind.AOT, (kind, fresh, scratch) -> runRecorder(name, SERVLET_RECORDER, fresh, scratch, api));
+        } catch (IOException | UncheckedIOException | CliException e) {
+            note.accept(failureNote(e));
+        }
     }
 
     private void runRecorder(String name, String mainClass, Path fresh, Path scratch, String variant) throws IOException {

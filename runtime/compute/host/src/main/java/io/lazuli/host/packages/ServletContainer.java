@@ -27,10 +27,9 @@ import java.util.zip.ZipFile;
 public record ServletContainer(List<String> arguments, Path libraries, Optional<Path> archive) {
 
     /** With the default thresholds half of a start's CPU time goes into compiling code that never runs again. */
-    static final List<String> COMPILER_OPTIONS = List.of(
-            "-XX:Tier3InvocationThreshold=1000", "-XX:Tier3MinInvocationThreshold=500", "-XX:Tier3CompileThreshold=10000",
+    static final List<String> COMPILER_OPTIONS = Stream.concat(FastStart.LATE_COMPILATION.stream(), Stream.of(
             "-XX:Tier4InvocationThreshold=100000", "-XX:Tier4MinInvocationThreshold=12000", "-XX:Tier4CompileThreshold=300000",
-            "-XX:Tier4BackEdgeThreshold=800000");
+            "-XX:Tier4BackEdgeThreshold=800000")).toList();
 
     private static final String FOLDER = "servlet";
     /** From this version on a JVM warns of {@code sun.misc.Unsafe}, which the libraries of most WARs use. */
@@ -65,7 +64,7 @@ public record ServletContainer(List<String> arguments, Path libraries, Optional<
         }
         sessions.ifPresent(arguments::add);
         return new ServletContainer(List.copyOf(arguments), libraries,
-                ServletArchive.find(System.getProperty("lazuli.role-host-sharing", ""), api, jars));
+                ServletArchive.find(System.getProperty(FastStart.SHARING_PROPERTY, ""), api, jars));
     }
 
     /** The options of the JVM that come before the role's own, given all variables of the process. */

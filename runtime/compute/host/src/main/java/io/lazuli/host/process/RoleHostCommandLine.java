@@ -5,6 +5,7 @@ import ch.qos.logback.core.Context;
 import com.typesafe.config.Config;
 import io.lazuli.host.HostSettings.RoleHostSettings;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.packages.FastStart;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.net.client.Trust;
 import io.lazuli.packing.PackingException;
@@ -40,16 +41,10 @@ final class RoleHostCommandLine {
             List.of("-XX:MaxInlineLevel=6", "-XX:FreqInlineSize=120", "-XX:InlineSmallCode=1000");
     /** Hosts of entities follow their node's choice, since each command passes through much code. */
     private static final String HUGE_PAGES = "-XX:[+-]UseTransparentHugePages";
-    /** Five times the defaults: code that runs only at the start is not worth compiling. */
-    private static final List<String> LATE_COMPILATION = List.of(
-            "-XX:Tier3InvocationThreshold=1000", "-XX:Tier3MinInvocationThreshold=500", "-XX:Tier3CompileThreshold=10000");
     /** Instances have virtual threads; so many of them can compute at the same time without keeping the others from running. */
     private static final int CARRIER_THREADS = 16;
     /** Without the option, Java 24 and later warn that Scala and Pekko use {@code sun.misc.Unsafe}. Java 22 refuses it. */
     private static final int FIRST_JAVA_WITH_UNSAFE_OPTION = 23;
-
-    /** The JVM option for a {@link RoleHostArchive}, set by the launcher. A JVM ignores an archive that does not fit. */
-    private static final String SHARING_PROPERTY = "lazuli.role-host-sharing";
 
     /** The JVM refuses an AOT cache beside these options. */
     private static final Pattern AOT_CONFLICT = Pattern.compile("-Xshare:|SharedArchiveFile|ClassList");
@@ -102,7 +97,7 @@ final class RoleHostCommandLine {
             ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                     .filter(option -> option.matches(HUGE_PAGES)).forEach(command::add);
         } else {
-            command.addAll(LATE_COMPILATION);
+            command.addAll(FastStart.LATE_COMPILATION);
         }
         String sharing = sharingOption().orElse(null);
         if (sharing != null && settings.jvmOptions().stream().noneMatch(AOT_CONFLICT.asPredicate())) {
@@ -126,7 +121,8 @@ final class RoleHostCommandLine {
 
     /** The archive may be recorded while the node runs. */
     private static Optional<String> sharingOption() {
-        return Optional.ofNullable(System.getProperty(SHARING_PROPERTY)).filter(option -> new File(archiveOf(option)).exists());
+        return Optional.ofNullable(System.getProperty(FastStart.SHARING_PROPERTY))
+                .filter(option -> new File(archiveOf(option)).exists());
     }
 
     private static String archiveOf(String option) {
