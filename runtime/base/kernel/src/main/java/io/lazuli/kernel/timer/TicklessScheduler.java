@@ -58,8 +58,7 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
         if (task instanceof Scheduler.TaskRunOnClose) {
             dueOnClose.add(timer);
         }
-        boolean repeats = task instanceof SchedulerTask && task.getClass().getName().startsWith(REPEAT_OF_PEKKO);
-        timer.start(repeats ? TimerBeat.delayNanos(TimerBeat.nowNanos(), delay.toNanos()) : delay.toNanos());
+        timer.start(isRepeat(task) ? TimerBeat.delayNanos(TimerBeat.nowNanos(), delay.toNanos()) : delay.toNanos());
         return timer;
     }
 
@@ -98,6 +97,10 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
                 log.error(e, "a task has failed while the scheduler closed");
             }
         }
+    }
+
+    static boolean isRepeat(Runnable task) {
+        return task instanceof SchedulerTask && task.getClass().getName().startsWith(REPEAT_OF_PEKKO);
     }
 
     int waitingTimers() {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.apache.pekko.actor.AbstractScheduler;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.Scheduler;
 import org.apache.pekko.actor.SchedulerException;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import scala.concurrent.ExecutionContext;
+import scala.concurrent.duration.FiniteDuration;
 
 @Timeout(60)
 class TicklessSchedulerTest {
@@ -79,6 +81,33 @@ class TicklessSchedulerTest {
             assertInstanceOf(SchedulerException.class, assertThrows(IllegalStateException.class,
                     () -> scheduler.scheduleOnce(delay, () -> ran.add("refused"), executor)).getCause());
         }
+    }
+
+    /** A new version of Pekko may wrap them in another class. */
+    @Test
+    void theRepeatsOfAWrappingSchedulerAreRecognized() {
+        List<Boolean> repeats = new ArrayList<>();
+        Scheduler wrapper = new AbstractScheduler() {
+            @Override
+            public Cancellable scheduleOnce(FiniteDuration delay, Runnable task, ExecutionContext context) {
+                repeats.add(TicklessScheduler.isRepeat(task));
+                return scheduler.scheduleOnce(delay, task, context);
+            }
+
+            @Override
+            @SuppressWarnings("deprecation")
+            public Cancellable schedule(FiniteDuration first, FiniteDuration interval, Runnable task, ExecutionContext context) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public double maxFrequency() {
+                return scheduler.maxFrequency();
+            }
+        };
+        wrapper.scheduleWithFixedDelay(NEVER, NEVER, () -> {}, executor);
+        wrapper.scheduleOnce(NEVER, () -> {}, executor);
+        assertEquals(List.of(true, false), repeats);
     }
 
     private void repeatAndCancel(Cancellable timer) throws InterruptedException {

@@ -20,6 +20,7 @@ public final class GossipPace {
 
     /** The interval while there is news. It is derived from {@code pekko.cluster.gossip-interval} as the owner has set that. */
     public static final String QUICK_INTERVAL = "pekko.cluster.quick-gossip-interval";
+    static final String DAEMON_PATH = "/system/cluster/core/daemon";
     /** The others have yet to learn that all have seen the change. */
     static final int ROUNDS_AFTER_CONVERGENCE = 30;
     /** Pekko gossips so many times in a round while a member is down, or fewer than half have seen a change. */
@@ -50,7 +51,7 @@ public final class GossipPace {
             if (interval.compareTo(context.getSystem().settings().config().getDuration("pekko.cluster.gossip-interval")) >= 0) {
                 return Behaviors.empty();
             }
-            ActorSelection daemon = context.getSystem().classicSystem().actorSelection("/system/cluster/core/daemon");
+            ActorSelection daemon = context.getSystem().classicSystem().actorSelection(DAEMON_PATH);
             Cluster.get(context.getSystem()).subscriptions().tell(Subscribe.create(
                     context.messageAdapter(SeenChanged.class, change -> new Seen(change.convergence())), SeenChanged.class));
             return create(interval, tick -> daemon.tell(tick, ActorRef.noSender()));

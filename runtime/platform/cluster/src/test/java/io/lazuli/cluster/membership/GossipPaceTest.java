@@ -1,12 +1,15 @@
 package io.lazuli.cluster.membership;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.apache.pekko.actor.testkit.typed.Effect;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
 import org.apache.pekko.cluster.InternalClusterAction;
 import org.junit.jupiter.api.Test;
@@ -28,6 +31,19 @@ class GossipPaceTest {
             assertEquals(MANY_ROUNDS, roundsInALongTime());
             pace.run(new GossipPace.Seen(true));
             assertEquals(GossipPace.ROUNDS_AFTER_CONVERGENCE, roundsInALongTime());
+        }
+    }
+
+    /** A new version of Pekko may move that actor. */
+    @Test
+    void theTicksHaveARecipient() {
+        ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString(
+                "pekko { actor.provider = cluster, remote.artery.canonical { hostname = 127.0.0.1, port = 0 } }"));
+        try {
+            assertDoesNotThrow(() -> kit.system().classicSystem().actorSelection(GossipPace.DAEMON_PATH)
+                    .resolveOne(Duration.ofMinutes(1)).toCompletableFuture().join());
+        } finally {
+            kit.shutdownTestKit();
         }
     }
 
