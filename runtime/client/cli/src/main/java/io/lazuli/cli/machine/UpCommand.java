@@ -88,7 +88,8 @@ public final class UpCommand extends CloudCommand {
         if (Boolean.FALSE.equals(tls) && (secure || LocalSecurity.wasAppliedTo(cloud))) {
             throw new CliException("a secured cloud needs TLS between its nodes; leave out --no-tls");
         }
-        CloudStarter starter = new CloudStarter(cloud, NodeLauncher.shipped(options().environment()), console()::progress)
+        NodeLauncher launcher = NodeLauncher.shipped(options().environment());
+        CloudStarter starter = new CloudStarter(cloud, foreground ? launcher : launcher.detached(), console()::progress)
                 .with(new LocalTls(secure ? Optional.of(true) : Optional.ofNullable(tls), Optional.ofNullable(https)));
         if (secure) {
             starter.with(prepareSecurity(cloud, starter));

@@ -57,6 +57,24 @@ class LocalCloudTest {
     }
 
     @Test
+    void aDetachedNodeIsNoChildAndIsFoundAgain() {
+        CloudStarter starter = new CloudStarter(cloud, new NodeLauncher(fakeNode(), Map.of()).detached(), progress -> {});
+        ProcessHandle node = starter.start(OptionalInt.of(1), OptionalInt.of(offset), TIMEOUT_MILLIS)
+                .nodes().getFirst().process().orElseThrow();
+        assertEquals(NodeLauncher.findOnPath("setsid").isEmpty(), ProcessHandle.current().children().anyMatch(node::equals));
+        stop();
+        assertFalse(Processes.isRunning(node));
+    }
+
+    @Test
+    void aDetachedNodeThatEndsAtOnceIsReportedWithItsOutput() {
+        NodeLauncher launcher = new NodeLauncher(List.of("/bin/sh", "-c", "echo 'no  $luck'; echo 'at all' >&2"), Map.of());
+        String message = assertThrows(CliException.class, () -> new CloudStarter(cloud, launcher.detached(), progress -> {})
+                .start(OptionalInt.of(1), OptionalInt.of(offset), TIMEOUT_MILLIS)).getMessage();
+        assertTrue(message.contains("no  $luck\n  at all"), message);
+    }
+
+    @Test
     void aRunningCloudIsLeftAlone() {
         List<Long> before = pids(up(2).nodes());
         CloudStarter.Result again = starter().start(OptionalInt.empty(), OptionalInt.empty(), TIMEOUT_MILLIS);
