@@ -34,8 +34,10 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.cluster.ClusterEvent.MemberUp;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.Subscribe;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,6 +86,9 @@ public final class FormatUpgrader extends AbstractBehavior<FormatUpgrader.Comman
             Supplier<Optional<Set<String>>> chunkHolders, StoreSettings settings) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Signal.TICK, Duration.ofMillis(settings.announceIntervalMillis()));
+            // A new node is not ready before it knows the level.
+            Cluster.get(context.getSystem()).subscriptions()
+                    .tell(Subscribe.create(context.messageAdapter(MemberUp.class, event -> Signal.TICK), MemberUp.class));
             return new FormatUpgrader(context, node, store, status, chunkHolders);
         }));
     }
