@@ -17,6 +17,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.OptionalInt;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -57,7 +59,7 @@ public final class DemoCommand extends CloudCommand {
             String task = file == null ? "runs a guestbook"
                     : "counts the words of " + file.getFileName() + " (" + lines + " lines with text)";
             story.print(story.bold("Lazuli") + " " + task + " on a cloud of three nodes, and kills one of them on the way.\n");
-            CloudStarter starter = new CloudStarter(cloud, NodeLauncher.shipped(options().environment()), story::progress);
+            CloudStarter starter = new CloudStarter(cloud, NodeLauncher.shipped(nodeEnvironment()), story::progress);
             int offset = PortPlan.freeOffset("127.0.0.1", NODES, 0)
                     .orElseThrow(() -> new CliException("there are not enough free ports for three nodes"));
             // The hook could not stop the cloud while the start holds its lock.
@@ -89,6 +91,15 @@ public final class DemoCommand extends CloudCommand {
             printJson(proof.json());
         }
         return proof.holds() ? 0 : 1;
+    }
+
+    /** A cloud that ends within a minute pays for the optimizing compiler and gains nothing. The owner's options come last. */
+    private Map<String, String> nodeEnvironment() {
+        Map<String, String> environment = new HashMap<>(options().environment());
+        if (!keep && file == null) {
+            environment.merge("LAZULI_NODE_OPTS", "-XX:TieredStopAtLevel=1", (owners, ours) -> ours + " " + owners);
+        }
+        return environment;
     }
 
     private CloudDirectory newDirectory() {
