@@ -49,6 +49,8 @@ final class BlobsWait implements WaitTrial {
         if (peer == null) {
             return List.of(puts);
         }
+        // The node and the disk still work on what was just stored.
+        peer.run(side.options.rounds().time());
         WaitFigure azurite = WaitFigure.rate("blob puts of 1 MiB on Azurite", peer.run(side.options.rounds().time()));
         return List.of(puts, azurite,
                 new WaitFigure(ROW + ", against Azurite", puts.value() / azurite.value(), WaitFigure.Unit.RATE_RATIO));
