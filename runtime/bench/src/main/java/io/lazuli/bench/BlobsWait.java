@@ -16,8 +16,7 @@ final class BlobsWait implements WaitTrial {
     private final WaitSide side;
     private URI endpoint;
     private Rounds.Load own;
-    /** Null if Azurite was not named. */
-    private Rounds.Load peer;
+    private int peerStarts;
 
     BlobsWait(WaitSide side) {
         this.side = side;
@@ -30,10 +29,6 @@ final class BlobsWait implements WaitTrial {
         endpoint = cloud.endpoints(Workload.Service.BLOB).getFirst();
         Workload.BLOB_WRITE.prepare(endpoint);
         own = warmPuts("blobs", endpoint);
-        if (side.options.azurite().isPresent()) {
-            Path program = side.options.azurite().get();
-            peer = warmPuts("Azurite", BlobPuts.startAzurite(program, side.servers, "azurite"));
-        }
     }
 
     private Rounds.Load warmPuts(String name, URI server) throws IOException, InterruptedException {
@@ -46,14 +41,20 @@ final class BlobsWait implements WaitTrial {
     public List<WaitFigure> round() throws IOException, InterruptedException {
         WaitFigure puts = WaitFigure.rate(ROW, own.run(side.options.rounds().time()));
         checkStored();
-        if (peer == null) {
+        if (side.options.azurite().isEmpty()) {
             return List.of(puts);
         }
-        // The node and the disk still work on what was just stored.
-        peer.run(side.options.rounds().time());
-        WaitFigure azurite = WaitFigure.rate("blob puts of 1 MiB on Azurite", peer.run(side.options.rounds().time()));
+        WaitFigure azurite = WaitFigure.rate("blob puts of 1 MiB on Azurite", runAzurite(side.options.azurite().get()));
         return List.of(puts, azurite,
                 new WaitFigure(ROW + ", against Azurite", puts.value() / azurite.value(), WaitFigure.Unit.RATE_RATIO));
+    }
+
+    /** Each round has a new Azurite, because one that has rested is a third slower. */
+    private ClosedLoop.Result runAzurite(Path program) throws IOException, InterruptedException {
+        try (Servers servers = side.servers) {
+            return warmPuts("Azurite", BlobPuts.startAzurite(program, servers, "azurite-" + peerStarts++))
+                    .run(side.options.rounds().time());
+        }
     }
 
     private void checkStored() throws IOException {
