@@ -293,11 +293,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             case SetDrained request when !startup.isRunning() -> request.replyTo().tell(starting());
             case SetDrained request -> drains.onSetDrained(request);
             case AskRebalancer ask -> onAskRebalancer(ask);
-            case DrainStored stored -> {
-                drains.onDrainStored(stored);
-                volumes.readAll();
-                news();
-            }
+            case DrainStored stored -> onDrainStored(stored);
             case MembersChanged changed -> onMembersChanged(changed);
             case EpochRaised raised -> onEpochRaised(raised);
             case NameRegistered registered -> names.onRegistered(registered);
@@ -320,6 +316,15 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             case Tick tick -> onTick(tick);
         }
         return this;
+    }
+
+    /** Plans at once, or a run that starts right after the answer would still get the drained node. */
+    private void onDrainStored(DrainStored stored) {
+        drains.onDrainStored(stored);
+        volumes.readAll();
+        if (startup.isRunning()) {
+            plans.plan();
+        }
     }
 
     private void onTick(Tick tick) {
