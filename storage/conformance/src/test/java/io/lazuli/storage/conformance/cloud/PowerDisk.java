@@ -11,7 +11,8 @@ import java.nio.file.Path;
  */
 public final class PowerDisk implements AutoCloseable {
 
-    private static final long SIZE_BYTES = 6L << 30;
+    /** Three nodes share it, and a restore of a database leaves several reserves free. The image is sparse. */
+    private static final long SIZE_BYTES = 8L << 30;
     /** EXT4_IOC_SHUTDOWN without a flush of the journal (EXT4_GOING_FLAGS_NOLOGFLUSH). */
     private static final String SHUTDOWN = """
             import fcntl, os, struct, sys
