@@ -4,6 +4,9 @@ import io.lazuli.api.monitor.Links;
 import io.lazuli.cluster.Roster.NodeCard;
 import io.lazuli.cluster.links.LinkSurvey;
 import io.lazuli.kernel.Asking;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
+import io.lazuli.kernel.FormatRange;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.config.MovedAddresses;
@@ -27,6 +30,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.ClusterEvent;
@@ -90,7 +94,8 @@ public final class ClusterView implements CloudView {
             services = services.thenCombine(
                     check.obstacles(storeServes), (before, more) -> Stream.concat(before.stream(), more.stream()).toList());
         }
-        CompletionStage<List<String>> copies = nodes.thenCombine(stored, this::missingCopies);
+        CompletionStage<List<String>> copies = nodes.thenCombine(stored,
+                (seen, status) -> Stream.concat(missingCopies(seen, status).stream(), missingLevel(status).stream()).toList());
         return services.thenCombine(copies, (missing, missingCopies) -> {
             List<String> reasons = new ArrayList<>(missing);
             reasons.addAll(missingCopies);
@@ -226,6 +231,15 @@ public final class ClusterView implements CloudView {
                         < Math.min(StoreStatus.wantedReplicas(group.group(), storageNodes), storageNodes))
                 .flatMap(group -> report.problemWithoutSurvey(group).stream())
                 .toList();
+    }
+
+    /** A new node has the first format level for a moment, and refuses most features. Old or absent nodes may keep it there. */
+    private Optional<String> missingLevel(StoreStatus status) {
+        boolean isDue = FormatLevels.of(system).current() == FormatLevel.FIRST
+                && groups(status).stream().flatMap(group -> group.replicas().stream()).allMatch(ReplicaStatus::alive)
+                && StreamSupport.stream(Cluster.get(system).state().getMembers().spliterator(), false)
+                        .allMatch(member -> FormatRange.ofClusterRoles(member.getRoles()).highest() > FormatLevel.FIRST);
+        return isDue ? Optional.of("this node does not know the cloud's format level yet") : Optional.empty();
     }
 
     private int upStorageNodes(Set<String> exceptRaftAddresses) {
