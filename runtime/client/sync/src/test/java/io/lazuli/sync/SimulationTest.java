@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.testsupport.LongForm;
@@ -42,6 +43,7 @@ class SimulationTest {
     private static final int SCALE = LongForm.choose(1, 25);
     /** A round settles one device and one level of folders, since a twin folder is reported again when it has become empty. */
     private static final int MAX_TWIN_ROUNDS = 30;
+    private static final int SHOWN_EVENTS = 12;
     private static final List<String> PARTS = List.of("a", "b", "\u00e9.txt");
 
     private static final class Crash extends Error {}
@@ -190,12 +192,24 @@ class SimulationTest {
     private void comeToRest() throws IOException, RemoteException {
         int rounds = 0;
         for (int before = -1; before != cloud.position(); rounds++) {
-            assertTrue(rounds < 10, "the folders keep changing");
+            if (rounds >= 10) {
+                fail("the folders keep changing\n" + describe());
+            }
             before = cloud.position();
             for (Device device : devices) {
                 run(device);
             }
         }
+    }
+
+    private String describe() throws IOException {
+        StringBuilder text = new StringBuilder("cloud: " + cloud.texts());
+        for (Device device : devices) {
+            text.append("\n").append(device.root).append(": ").append(device.texts());
+            device.events.stream().skip(Math.max(0, device.events.size() - SHOWN_EVENTS))
+                    .forEach(event -> text.append("\n  ").append(event));
+        }
+        return text.toString();
     }
 
     /**
