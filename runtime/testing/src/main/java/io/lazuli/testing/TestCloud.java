@@ -94,8 +94,9 @@ public final class TestCloud implements Cloud {
         try {
             cloud.add(nodes, "");
             cloud.awaitWhole();
-            Await.until("all nodes know the newest format level", () -> cloud.nodeIds().stream()
-                    .allMatch(node -> cloud.formatLevel(node).hasReached(FormatLevel.UNDERSTOOD.highest())));
+            if (!cloud.nodeIds().stream().allMatch(id -> cloud.formatLevel(id).hasReached(FormatLevel.UNDERSTOOD.highest()))) {
+                throw new AssertionError("a new cloud is ready before it has the newest format level");
+            }
             return cloud;
         } catch (RuntimeException | AssertionError e) {
             cloud.close();
