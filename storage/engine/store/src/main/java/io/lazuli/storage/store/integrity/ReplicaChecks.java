@@ -59,7 +59,14 @@ final class ReplicaChecks {
         String source = "log " + raft.group();
         try {
             raft.integrity().verifyLog(pace);
-            node.damage().set(source, Optional.empty());
+            Optional<String> damage = raft.integrity().logFileDamage();
+            if (damage.isPresent() && othersAreAMajority(raft)) {
+                // No entry is lost, so an opening would accept this log. But it can never be compacted.
+                node.setAside(raft, SetAsideReplicas.Cause.DAMAGED, damage.get());
+                node.damage().set(source, Optional.empty());
+            } else {
+                node.damage().set(source, damage.map(what -> new Finding(raft.group(), StoreDamage.Kind.LOG, what)));
+            }
         } catch (DamagedFileException damage) {
             if (othersAreAMajority(raft)) {
                 LOG.warn("{}; the replica is checked", damage.getMessage());

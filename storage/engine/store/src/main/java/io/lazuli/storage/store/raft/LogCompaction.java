@@ -1,9 +1,11 @@
 package io.lazuli.storage.store.raft;
 
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
+import io.lazuli.storage.store.files.StoredFiles;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
+import java.util.Optional;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDB;
@@ -28,6 +30,24 @@ final class LogCompaction {
         MutableColumnFamilyOptions on = MutableColumnFamilyOptions.builder().setDisableAutoCompactions(false).build();
         for (VarHandle family : FAMILIES) {
             database.setOptions((ColumnFamilyHandle) family.get(log), on);
+        }
+    }
+
+    /**
+     * Checks each block that a compaction may read, also those of entries that are already truncated. RocksDB refuses all writes
+     * after a compaction has met a bad block. The caller keeps the log open meanwhile.
+     *
+     * @return RocksDB's description of the damage, which names the file
+     */
+    static Optional<String> damagedInput(RocksDBLogStorage log) throws RocksDBException {
+        try {
+            ((RocksDB) DATABASE.get(log)).verifyChecksum();
+            return Optional.empty();
+        } catch (RocksDBException e) {
+            if (StoredFiles.isCorruption(e)) {
+                return Optional.of(e.getMessage());
+            }
+            throw e;
         }
     }
 

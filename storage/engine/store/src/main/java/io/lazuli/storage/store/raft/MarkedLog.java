@@ -12,6 +12,7 @@ import io.lazuli.storage.store.raft.StoredLog.Position;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
@@ -25,7 +26,8 @@ final class MarkedLog extends RocksDBLogStorage {
     private final Path directory;
     private final MarkFile mark;
     private volatile boolean failedToOpen;
-    /** True while the log is open and its compaction is off. */
+    private boolean open;
+    /** True while the log is open and its compaction has yet to be started. */
     private boolean uncompacted;
 
     MarkedLog(Path directory, RaftOptions options, MarkFile mark) {
@@ -67,15 +69,24 @@ final class MarkedLog extends RocksDBLogStorage {
             mark.synced(position(last));
         }
         failedToOpen = false;
+        open = true;
         uncompacted = true;
         return true;
     }
 
-    /** Returns false if it has failed, and the caller should repeat it. Does nothing to a log that is closed or compacts. */
+    /**
+     * Returns false if it has failed, and the caller should repeat it. Does nothing to a log that is closed or compacts. A log
+     * with a damaged table file stays without compaction, so that it takes writes until the scrubber has it replaced.
+     */
     synchronized boolean startCompaction() {
         try {
             if (uncompacted) {
-                LogCompaction.start(this);
+                Optional<String> damage = LogCompaction.damagedInput(this);
+                if (damage.isPresent()) {
+                    log.warn("{} is damaged, and is not compacted: {}", directory, damage.get());
+                } else {
+                    LogCompaction.start(this);
+                }
                 uncompacted = false;
             }
         } catch (RocksDBException e) {
@@ -84,8 +95,21 @@ final class MarkedLog extends RocksDBLogStorage {
         return !uncompacted;
     }
 
+    /** See {@link RaftIntegrity#logFileDamage}. */
+    synchronized Optional<String> fileDamage() throws IOException {
+        if (!open) {
+            throw new IOException("the replica is closed");
+        }
+        try {
+            return LogCompaction.damagedInput(this).map(problem -> directory + " is damaged: " + problem);
+        } catch (RocksDBException e) {
+            throw new IOException("cannot verify " + directory + ": " + e.getMessage(), e);
+        }
+    }
+
     @Override
     public synchronized void shutdown() {
+        open = false;
         uncompacted = false;
         super.shutdown();
     }

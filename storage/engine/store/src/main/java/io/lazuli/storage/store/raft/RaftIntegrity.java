@@ -25,6 +25,9 @@ public interface RaftIntegrity {
     /** @throws io.lazuli.kernel.files.DamagedFileException if an entry cannot be read */
     void verifyLog(LongConsumer pace) throws IOException;
 
+    /** Describes a bad block in the log's table files. They also hold truncated entries, which {@link #verifyLog} skips. */
+    Optional<String> logFileDamage() throws IOException;
+
     /** Whether the newest snapshot is sound, or there is none. A damaged one is replaced once another entry is applied. */
     boolean verifySnapshot(LongConsumer pace) throws IOException;
 

@@ -91,6 +91,11 @@ final class ReplicaIntegrity implements RaftIntegrity, GroupEndpoint, AutoClosea
     }
 
     @Override
+    public Optional<String> logFileDamage() throws IOException {
+        return storage.log().fileDamage();
+    }
+
+    @Override
     public void verifyLog(LongConsumer pace) throws IOException {
         try {
             storage.log().verify(pace);

@@ -73,6 +73,8 @@ class DamageTest {
     private static final PartitionId PARTITION = new PartitionId(0, PartitionKind.QUEUE, "damaged");
     private static final String ONE_GROUP = "lazuli.store.max-groups = 1\n";
     private static final int VALUE_BYTES = 1000;
+    /** Each opening of a log adds a table file, and ten files start a compaction. */
+    private static final int OPENINGS_UNTIL_COMPACTION = 11;
     /** One file of each part of a replica, and each damage once. */
     private static final Map<String, Damage> SHORT_PLAN = Map.of(
             "group-N/raft/log/N.log", Damage.TRUNCATE,
@@ -214,6 +216,45 @@ class DamageTest {
         assertTrue(shortened.damage().findings().getFirst().what().contains(".log is damaged"));
         restart(1);
         awaitSound(shortened, "node 2");
+    }
+
+    @Test
+    void aReplicaWithDamageAmongItsTruncatedEntriesIsReplaced() throws Exception {
+        start(3, "lazuli.store.scrub.interval = 1s");
+        damageTruncatedEntries(3);
+
+        StoreNode damaged = node(3).storage();
+        awaitThat("it is replaced", () -> damaged.damage().repairs() > 0);
+        awaitSound(damaged, "node 3");
+    }
+
+    @Test
+    void aLoneNodeWithDamageAmongItsTruncatedEntriesWarnsAndTakesWrites() throws Exception {
+        start(1, "lazuli.store.scrub.interval = 1s");
+        Path file = damageTruncatedEntries(1);
+
+        for (int opening = 0; opening < OPENINGS_UNTIL_COMPACTION; opening++) {
+            cloud.stop(node(1));
+            write(restart(1), 5);
+        }
+
+        StoreNode damaged = node(1).storage();
+        awaitThat("it names the file", () -> damaged.damage().findings().stream()
+                .anyMatch(one -> one.kind() == StoreDamage.Kind.LOG && one.what().contains(file.toString())));
+        write(node(1), 5);
+        assertHasAll(damaged, "node 1");
+    }
+
+    /** Changes a bit in a table file of the log whose entries a snapshot covers. */
+    private Path damageTruncatedEntries(int number) throws IOException {
+        write(node(1), 200);
+        awaitSound(node(number).storage(), "node " + number);
+        cloud.stop(node(number));
+        restart(number);
+        Path file = cloud.directory(number).resolve(kinds(cloud.directory(number)).get("group-N/raft/log/N.sst"));
+        writeAroundSnapshots();
+        flip(file, Files.size(file) / 2);
+        return file;
     }
 
     @Test
