@@ -39,12 +39,29 @@ final class DamagedFile {
     private final Path file;
     private final Path relative;
     private final byte[] content;
+    private final List<Path> hardLinks;
 
-    private DamagedFile(Case what, Path data, Path file, byte[] content) {
+    private DamagedFile(Case what, Path data, Path file, byte[] content) throws IOException {
         this.what = what;
         this.file = file;
         this.relative = data.relativize(file);
         this.content = content;
+        this.hardLinks = hardLinks(data, file);
+    }
+
+    /** Rows and their snapshot share table files. */
+    private static List<Path> hardLinks(Path data, Path file) throws IOException {
+        List<Path> links = new ArrayList<>();
+        for (Path other : files(data)) {
+            try {
+                if (other.endsWith(file.getFileName()) && Files.isSameFile(other, file)) {
+                    links.add(other);
+                }
+            } catch (NoSuchFileException e) {
+                System.out.println("no hard link, since it is gone: " + e.getFile());
+            }
+        }
+        return links;
     }
 
     /** Each damage of each kind of file that is in the directory now and matches the pattern. */
@@ -135,10 +152,11 @@ final class DamagedFile {
         return content != null && Arrays.equals(content, table(file));
     }
 
-    /** Of a database, the directory counts too: nobody knows the name of a file that is lost. */
+    /** Of a database, the directory counts too: nobody knows the name of a file that is lost. So does a hard link. */
     boolean isNamedIn(String text) {
         boolean ofDatabase = relative.getNameCount() > 3 || (relative.startsWith("chunks") && relative.getNameCount() > 2);
-        return text.contains((ofDatabase ? relative.getParent() : relative).toString());
+        return text.contains((ofDatabase ? relative.getParent() : relative).toString())
+                || hardLinks.stream().anyMatch(link -> text.contains(link.toString()));
     }
 
     @Override
