@@ -97,9 +97,18 @@ final class RenamePlanner {
                 .filter(records::isSynced).flatMap(step -> {
                     boolean isFolder = !step.equals(name) || job.action() == Action.FETCH_FOLDER;
                     return folder.twins(step).stream().filter(twin -> isOfKind(folder.look(twin), isFolder))
+                            .filter(twin -> !comesFrom(name, twin))
                             .map(twin -> twin + name.substring(step.length()))
                             .filter(target -> !planner.isIgnored(target, job.action() == Action.FETCH_FOLDER)).findFirst();
                 }).map(Respell::new);
+    }
+
+    /**
+     * Whether another device has renamed the blob away from this spelling. That rename is the later one, so it is followed. Two
+     * devices with opposite renames that cannot finish would otherwise move the blob back and forth without end.
+     */
+    private boolean comesFrom(String name, String spelling) {
+        return records.renames(name).stream().anyMatch(rename -> SyncPaths.steps(rename.from()).contains(spelling));
     }
 
     private static boolean isOfKind(Local local, boolean isFolder) {

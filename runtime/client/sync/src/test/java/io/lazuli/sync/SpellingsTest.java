@@ -61,6 +61,26 @@ class SpellingsTest {
         }
 
         @Test
+        void aRenameThatCannotFinishYieldsToALaterOneBackToTheOldSpelling() throws Exception {
+            share("reports/free", "reports/stuck");
+            desk.rename("reports", "Reports").hook = (request, name) -> {
+                if (name.endsWith("stuck")) {
+                    throw new RemoteException(Reason.REFUSED, "not now");
+                }
+            };
+            desk.once();
+            assertEquals(Set.of("Reports/free", "reports/stuck"), cloud.texts().keySet());
+            cloud.put("reports/free", "reports/free");
+            cloud.remove("Reports/free");
+
+            desk.once();
+
+            Map<String, String> former = Map.of("reports/free", "reports/free", "reports/stuck", "reports/stuck");
+            assertEquals(former, cloud.texts());
+            assertEquals(former, desk.texts());
+        }
+
+        @Test
         void ofTwinsInTheContainerTheOlderIsCarried() throws Exception {
             List.of("caf\u00e9", "cafe\u0301", "b/1", "B/2", "b/3", "X", "x").forEach(name -> cloud.put(name, name));
             assertEquals(List.of("B/2", "cafe\u0301", "x"), paths(desk.once()));
