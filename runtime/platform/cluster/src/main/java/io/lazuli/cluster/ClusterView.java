@@ -94,11 +94,11 @@ public final class ClusterView implements CloudView {
             services = services.thenCombine(
                     check.obstacles(storeServes), (before, more) -> Stream.concat(before.stream(), more.stream()).toList());
         }
-        CompletionStage<List<String>> copies = nodes.thenCombine(stored,
+        CompletionStage<List<String>> pending = nodes.thenCombine(stored,
                 (seen, status) -> Stream.concat(missingCopies(seen, status).stream(), missingLevel(status).stream()).toList());
-        return services.thenCombine(copies, (missing, missingCopies) -> {
+        return services.thenCombine(pending, (missing, stillPending) -> {
             List<String> reasons = new ArrayList<>(missing);
-            reasons.addAll(missingCopies);
+            reasons.addAll(stillPending);
             return new Readiness(reasons.isEmpty(), missing.isEmpty(), reasons);
         });
     }
