@@ -24,8 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -60,7 +62,7 @@ final class ReplicaChecks {
         try {
             raft.integrity().verifyLog(pace);
             Optional<String> damage = raft.integrity().logFileDamage();
-            if (damage.isPresent() && othersAreAMajority(raft)) {
+            if (damage.isPresent() && othersAreAMajority(raft, raft.integrity()::hasSoundLog)) {
                 // No entry is lost, so an opening would accept this log. But it can never be compacted.
                 node.setAside(raft, SetAsideReplicas.Cause.DAMAGED, damage.get());
                 node.damage().set(source, Optional.empty());
@@ -68,7 +70,7 @@ final class ReplicaChecks {
                 node.damage().set(source, damage.map(what -> new Finding(raft.group(), StoreDamage.Kind.LOG, what)));
             }
         } catch (DamagedFileException damage) {
-            if (othersAreAMajority(raft)) {
+            if (othersAreAMajority(raft, voter -> raft.integrity().votersOf(voter).thenApply(told -> true))) {
                 LOG.warn("{}; the replica is checked", damage.getMessage());
                 node.reopen(raft, StoreNode.Opening.USUAL);
             } else {
@@ -78,10 +80,10 @@ final class ReplicaChecks {
         }
     }
 
-    private boolean othersAreAMajority(RaftGroup raft) {
+    private boolean othersAreAMajority(RaftGroup raft, Function<RaftPeer, CompletionStage<Boolean>> counts) {
         List<RaftPeer> voters = raft.status().peers();
-        return voters.stream().filter(voter -> !voter.equals(node.self())).filter(voter -> raft.integrity().votersOf(voter)
-                .handle((told, failure) -> failure == null).toCompletableFuture().join()).count() > voters.size() / 2;
+        return voters.stream().filter(voter -> !voter.equals(node.self())).filter(voter -> counts.apply(voter)
+                .handle((told, failure) -> failure == null && told).toCompletableFuture().join()).count() > voters.size() / 2;
     }
 
     /** @return the index as of which all replicas of the group compute a digest */

@@ -25,11 +25,11 @@ final class LogCompaction {
     private LogCompaction() {}
 
     /** The caller keeps the log open meanwhile. RocksDB writes its file of options anew, so this blocks. */
-    static void start(RocksDBLogStorage log) throws RocksDBException {
+    static void setEnabled(RocksDBLogStorage log, boolean enabled) throws RocksDBException {
         RocksDB database = (RocksDB) DATABASE.get(log);
-        MutableColumnFamilyOptions on = MutableColumnFamilyOptions.builder().setDisableAutoCompactions(false).build();
+        MutableColumnFamilyOptions options = MutableColumnFamilyOptions.builder().setDisableAutoCompactions(!enabled).build();
         for (VarHandle family : FAMILIES) {
-            database.setOptions((ColumnFamilyHandle) family.get(log), on);
+            database.setOptions((ColumnFamilyHandle) family.get(log), options);
         }
     }
 

@@ -26,7 +26,9 @@ final class MarkedLog extends RocksDBLogStorage {
     private final Path directory;
     private final MarkFile mark;
     private volatile boolean failedToOpen;
+    private volatile boolean damagedFile;
     private boolean open;
+    private boolean compacting;
     /** True while the log is open and its compaction has yet to be started. */
     private boolean uncompacted;
 
@@ -75,18 +77,13 @@ final class MarkedLog extends RocksDBLogStorage {
     }
 
     /**
-     * Returns false if it has failed, and the caller should repeat it. Does nothing to a log that is closed or compacts. A log
-     * with a damaged table file stays without compaction, so that it takes writes until the scrubber has it replaced.
+     * Returns false if it has failed, and the caller should repeat it. Does nothing to a log that is closed or compacts. While a
+     * table file is damaged, compaction stays off, so that the log takes writes.
      */
     synchronized boolean startCompaction() {
         try {
             if (uncompacted) {
-                Optional<String> damage = LogCompaction.damagedInput(this);
-                if (damage.isPresent()) {
-                    log.warn("{} is damaged, and is not compacted: {}", directory, damage.get());
-                } else {
-                    LogCompaction.start(this);
-                }
+                checkFiles(true);
                 uncompacted = false;
             }
         } catch (RocksDBException e) {
@@ -101,10 +98,30 @@ final class MarkedLog extends RocksDBLogStorage {
             throw new IOException("the replica is closed");
         }
         try {
-            return LogCompaction.damagedInput(this).map(problem -> directory + " is damaged: " + problem);
+            return checkFiles(!uncompacted);
         } catch (RocksDBException e) {
             throw new IOException("cannot verify " + directory + ": " + e.getMessage(), e);
         }
+    }
+
+    /** What the last check has found. It does not block. */
+    boolean hasDamagedFile() {
+        return damagedFile;
+    }
+
+    /** Damage can end, because a truncation drops whole files. So each check decides anew whether the log is compacted. */
+    private Optional<String> checkFiles(boolean mayCompact) throws RocksDBException {
+        Optional<String> damage = LogCompaction.damagedInput(this).map(problem -> directory + " is damaged: " + problem);
+        if (damage.isPresent() && !damagedFile) {
+            log.warn("{}; the log is not compacted", damage.get());
+        }
+        damagedFile = damage.isPresent();
+        boolean wanted = mayCompact && !damagedFile;
+        if (wanted != compacting) {
+            LogCompaction.setEnabled(this, wanted);
+            compacting = wanted;
+        }
+        return damage;
     }
 
     @Override

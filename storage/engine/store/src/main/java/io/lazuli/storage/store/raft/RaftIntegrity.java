@@ -25,7 +25,10 @@ public interface RaftIntegrity {
     /** @throws io.lazuli.kernel.files.DamagedFileException if an entry cannot be read */
     void verifyLog(LongConsumer pace) throws IOException;
 
-    /** Describes a bad block in the log's table files. They also hold truncated entries, which {@link #verifyLog} skips. */
+    /**
+     * Describes a bad block in the log's table files. They also hold truncated entries, which {@link #verifyLog} skips. The log
+     * is not compacted while it has such a block. The files are read at full speed.
+     */
     Optional<String> logFileDamage() throws IOException;
 
     /** Whether the newest snapshot is sound, or there is none. A damaged one is replaced once another entry is applied. */
@@ -47,6 +50,12 @@ public interface RaftIntegrity {
 
     /** The voters as the peer's replica knows them. Fails as {@link #ask} does. */
     CompletionStage<List<RaftPeer>> votersOf(RaftPeer peer);
+
+    /**
+     * Whether the peer's replica is a voter that runs and knows of no {@link #logFileDamage}. A replica notes its own damage
+     * before it asks, so two damaged ones never rely on each other. Fails as {@link #ask} does.
+     */
+    CompletionStage<Boolean> hasSoundLog(RaftPeer peer);
 
     /** Whether the newest configuration has this very replica, and not only a former one at its address. */
     boolean isVoter();

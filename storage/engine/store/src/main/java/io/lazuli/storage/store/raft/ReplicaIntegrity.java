@@ -29,6 +29,7 @@ final class ReplicaIntegrity implements RaftIntegrity, GroupEndpoint, AutoClosea
     /** The question for a snapshot. The least index follows. The answer is where to copy it from, or one of the two below. */
     private static final String LEND = "lend ";
     private static final String VOTERS = "voters";
+    private static final String SOUND_LOG = "sound log";
     private static final String NOT_YET = "not yet";
     private static final String NONE = "none";
     /** So long a peer may need to take a snapshot. */
@@ -71,6 +72,9 @@ final class ReplicaIntegrity implements RaftIntegrity, GroupEndpoint, AutoClosea
     public String answer(String question) {
         if (question.equals(VOTERS)) {
             return String.join(" ", voters.newest().stream().map(voter -> Voters.peer(voter).address()).toList());
+        }
+        if (question.equals(SOUND_LOG)) {
+            return Boolean.toString(node.getNodeState().isActive() && isVoter() && !storage.log().hasDamagedFile());
         }
         return question.startsWith(LEND) ? lend(Long.parseLong(question.substring(LEND.length()))) : machine.answer(question);
     }
@@ -192,6 +196,11 @@ final class ReplicaIntegrity implements RaftIntegrity, GroupEndpoint, AutoClosea
     public CompletionStage<List<RaftPeer>> votersOf(RaftPeer peer) {
         return ask(peer, VOTERS)
                 .thenApply(answer -> Stream.of(answer.split(" ")).filter(one -> !one.isEmpty()).map(RaftPeer::new).toList());
+    }
+
+    @Override
+    public CompletionStage<Boolean> hasSoundLog(RaftPeer peer) {
+        return ask(peer, SOUND_LOG).thenApply(Boolean::parseBoolean);
     }
 
     @Override

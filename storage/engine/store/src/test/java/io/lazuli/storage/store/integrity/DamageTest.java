@@ -221,7 +221,8 @@ class DamageTest {
     @Test
     void aReplicaWithDamageAmongItsTruncatedEntriesIsReplaced() throws Exception {
         start(3, "lazuli.store.scrub.interval = 1s");
-        damageTruncatedEntries(3);
+        Path file = fileOfTruncatedEntries(3);
+        flip(file, Files.size(file) / 2);
 
         StoreNode damaged = node(3).storage();
         awaitThat("it is replaced", () -> damaged.damage().repairs() > 0);
@@ -229,9 +230,34 @@ class DamageTest {
     }
 
     @Test
+    void twoReplicasWithDamageAmongTheirTruncatedEntriesKeepTheMajority() throws Exception {
+        start(3, "");
+        List<Path> files = List.of(fileOfTruncatedEntries(2), fileOfTruncatedEntries(3));
+        cloud.stop(node(1));
+        for (Path file : files) {
+            flip(file, Files.size(file) / 2);
+        }
+        for (TestCloud.Node damaged : List.of(node(2), node(3))) {
+            assertTrue(damaged.storage().raft(0).orElseThrow().integrity().logFileDamage().isPresent());
+        }
+        StoreNode sound = restart(1).storage();
+        write(node(2), 1);
+        awaitSound(sound, "node 1");
+
+        for (TestCloud.Node damaged : List.of(node(2), node(3))) {
+            new ReplicaChecks(damaged.storage(), damaged.stores.rowStore(), Long.MAX_VALUE)
+                    .scrub(damaged.storage().replica(0).orElseThrow());
+            assertEquals(List.of(StoreDamage.Kind.LOG),
+                    damaged.storage().damage().findings().stream().map(StoreDamage.Finding::kind).toList());
+        }
+        write(node(1), 5);
+    }
+
+    @Test
     void aLoneNodeWithDamageAmongItsTruncatedEntriesWarnsAndTakesWrites() throws Exception {
         start(1, "lazuli.store.scrub.interval = 1s");
-        Path file = damageTruncatedEntries(1);
+        Path file = fileOfTruncatedEntries(1);
+        flip(file, Files.size(file) / 2);
 
         for (int opening = 0; opening < OPENINGS_UNTIL_COMPACTION; opening++) {
             cloud.stop(node(1));
@@ -245,15 +271,14 @@ class DamageTest {
         assertHasAll(damaged, "node 1");
     }
 
-    /** Changes a bit in a table file of the log whose entries a snapshot covers. */
-    private Path damageTruncatedEntries(int number) throws IOException {
+    /** Makes a table file of the node's log whose entries a snapshot covers. */
+    private Path fileOfTruncatedEntries(int number) throws IOException {
         write(node(1), 200);
         awaitSound(node(number).storage(), "node " + number);
         cloud.stop(node(number));
         restart(number);
         Path file = cloud.directory(number).resolve(kinds(cloud.directory(number)).get("group-N/raft/log/N.sst"));
         writeAroundSnapshots();
-        flip(file, Files.size(file) / 2);
         return file;
     }
 
