@@ -24,10 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -62,7 +60,7 @@ final class ReplicaChecks {
         try {
             raft.integrity().verifyLog(pace);
             Optional<String> damage = raft.integrity().logFileDamage();
-            if (damage.isPresent() && othersAreAMajority(raft, raft.integrity()::hasSoundLog)) {
+            if (damage.isPresent() && soundOthersAreAMajority(raft)) {
                 // No entry is lost, so an opening would accept this log. But it can never be compacted.
                 node.setAside(raft, SetAsideReplicas.Cause.DAMAGED, damage.get());
                 node.damage().set(source, Optional.empty());
@@ -70,7 +68,7 @@ final class ReplicaChecks {
                 node.damage().set(source, damage.map(what -> new Finding(raft.group(), StoreDamage.Kind.LOG, what)));
             }
         } catch (DamagedFileException damage) {
-            if (othersAreAMajority(raft, voter -> raft.integrity().votersOf(voter).thenApply(told -> true))) {
+            if (soundOthersAreAMajority(raft)) {
                 LOG.warn("{}; the replica is checked", damage.getMessage());
                 node.reopen(raft, StoreNode.Opening.USUAL);
             } else {
@@ -80,9 +78,9 @@ final class ReplicaChecks {
         }
     }
 
-    private boolean othersAreAMajority(RaftGroup raft, Function<RaftPeer, CompletionStage<Boolean>> counts) {
+    private boolean soundOthersAreAMajority(RaftGroup raft) {
         List<RaftPeer> voters = raft.status().peers();
-        return voters.stream().filter(voter -> !voter.equals(node.self())).filter(voter -> counts.apply(voter)
+        return voters.stream().filter(voter -> !voter.equals(node.self())).filter(voter -> raft.integrity().isSound(voter)
                 .handle((told, failure) -> failure == null && told).toCompletableFuture().join()).count() > voters.size() / 2;
     }
 

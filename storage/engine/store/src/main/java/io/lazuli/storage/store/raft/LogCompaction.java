@@ -1,6 +1,7 @@
 package io.lazuli.storage.store.raft;
 
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
+import io.lazuli.kernel.config.FileDescriptors;
 import io.lazuli.storage.store.files.StoredFiles;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -10,6 +11,7 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
 
 /**
  * Switches the automatic compaction of a Raft log on. Each log opens with it off, because RocksDB starts a pending compaction at
@@ -44,7 +46,9 @@ final class LogCompaction {
             ((RocksDB) DATABASE.get(log)).verifyChecksum();
             return Optional.empty();
         } catch (RocksDBException e) {
-            if (StoredFiles.isCorruption(e)) {
+            // A bad sector is an I/O error to RocksDB.
+            boolean unreadable = e.getStatus() != null && e.getStatus().getCode() == Status.Code.IOError;
+            if (StoredFiles.isCorruption(e) || unreadable && !FileDescriptors.isShortage(e)) {
                 return Optional.of(e.getMessage());
             }
             throw e;

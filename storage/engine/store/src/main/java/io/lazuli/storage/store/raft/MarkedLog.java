@@ -27,10 +27,11 @@ final class MarkedLog extends RocksDBLogStorage {
     private final MarkFile mark;
     private volatile boolean failedToOpen;
     private volatile boolean damagedFile;
+    private volatile boolean unreadableEntry;
     private boolean open;
     private boolean compacting;
     /** True while the log is open and its compaction has yet to be started. */
-    private boolean uncompacted;
+    private volatile boolean uncompacted;
 
     MarkedLog(Path directory, RaftOptions options, MarkFile mark) {
         super(directory.toString(), options);
@@ -80,7 +81,12 @@ final class MarkedLog extends RocksDBLogStorage {
      * Returns false if it has failed, and the caller should repeat it. Does nothing to a log that is closed or compacts. While a
      * table file is damaged, compaction stays off, so that the log takes writes.
      */
-    synchronized boolean startCompaction() {
+    boolean startCompaction() {
+        // A scrub holds the monitor while it reads the files.
+        return !uncompacted || tryCompaction();
+    }
+
+    private synchronized boolean tryCompaction() {
         try {
             if (uncompacted) {
                 checkFiles(true);
@@ -104,9 +110,9 @@ final class MarkedLog extends RocksDBLogStorage {
         }
     }
 
-    /** What the last check has found. It does not block. */
-    boolean hasDamagedFile() {
-        return damagedFile;
+    /** What the last checks have found. It does not block. */
+    boolean isDamaged() {
+        return damagedFile || unreadableEntry;
     }
 
     /** Damage can end, because a truncation drops whole files. So each check decides anew whether the log is compacted. */
@@ -178,14 +184,16 @@ final class MarkedLog extends RocksDBLogStorage {
             if (entry != null) {
                 pace.accept(entry.getData() == null ? 0 : entry.getData().remaining());
             } else if (index > getLastLogIndex()) {
-                return;
+                break;
             } else if (FileDescriptors.areExhausted()) {
                 // The library does not tell why it could not read.
                 throw new IllegalStateException("cannot verify " + directory + ": " + FileDescriptors.SHORTAGE);
             } else if (getEntry(index) == null && index >= getFirstLogIndex()) {
+                unreadableEntry = true;
                 throw new DamagedFileException(directory, "entry " + index + " cannot be read");
             }
         }
+        unreadableEntry = false;
     }
 
     static Position position(LogEntry entry) {

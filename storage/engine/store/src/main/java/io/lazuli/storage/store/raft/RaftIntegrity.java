@@ -52,10 +52,10 @@ public interface RaftIntegrity {
     CompletionStage<List<RaftPeer>> votersOf(RaftPeer peer);
 
     /**
-     * Whether the peer's replica is a voter that runs and knows of no {@link #logFileDamage}. A replica notes its own damage
-     * before it asks, so two damaged ones never rely on each other. Fails as {@link #ask} does.
+     * Whether the peer's replica is a voter that agrees with its leader, and knows of no damage to its log or rows. A replica
+     * notes its own damage before it asks, so two damaged ones never rely on each other. Fails as {@link #ask} does.
      */
-    CompletionStage<Boolean> hasSoundLog(RaftPeer peer);
+    CompletionStage<Boolean> isSound(RaftPeer peer);
 
     /** Whether the newest configuration has this very replica, and not only a former one at its address. */
     boolean isVoter();

@@ -29,7 +29,7 @@ final class ReplicaIntegrity implements RaftIntegrity, GroupEndpoint, AutoClosea
     /** The question for a snapshot. The least index follows. The answer is where to copy it from, or one of the two below. */
     private static final String LEND = "lend ";
     private static final String VOTERS = "voters";
-    private static final String SOUND_LOG = "sound log";
+    private static final String SOUND = "sound";
     private static final String NOT_YET = "not yet";
     private static final String NONE = "none";
     /** So long a peer may need to take a snapshot. */
@@ -73,8 +73,9 @@ final class ReplicaIntegrity implements RaftIntegrity, GroupEndpoint, AutoClosea
         if (question.equals(VOTERS)) {
             return String.join(" ", voters.newest().stream().map(voter -> Voters.peer(voter).address()).toList());
         }
-        if (question.equals(SOUND_LOG)) {
-            return Boolean.toString(node.getNodeState().isActive() && isVoter() && !storage.log().hasDamagedFile());
+        if (question.equals(SOUND)) {
+            return Boolean.toString(node.getNodeState().isActive() && isVoter() && storage.guard().isConfirmed()
+                    && !machine.isDamaged() && !storage.log().isDamaged());
         }
         return question.startsWith(LEND) ? lend(Long.parseLong(question.substring(LEND.length()))) : machine.answer(question);
     }
@@ -199,8 +200,8 @@ final class ReplicaIntegrity implements RaftIntegrity, GroupEndpoint, AutoClosea
     }
 
     @Override
-    public CompletionStage<Boolean> hasSoundLog(RaftPeer peer) {
-        return ask(peer, SOUND_LOG).thenApply(Boolean::parseBoolean);
+    public CompletionStage<Boolean> isSound(RaftPeer peer) {
+        return ask(peer, SOUND).thenApply(Boolean::parseBoolean);
     }
 
     @Override

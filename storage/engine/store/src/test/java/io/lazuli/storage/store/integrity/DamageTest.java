@@ -29,6 +29,7 @@ import io.lazuli.storage.store.local.StoreDirectory;
 import io.lazuli.storage.store.local.StoreNode;
 import io.lazuli.storage.store.raft.RaftCluster;
 import io.lazuli.storage.store.raft.RaftHost;
+import io.lazuli.storage.store.raft.RaftIntegrity;
 import io.lazuli.storage.store.raft.RaftPorts;
 import io.lazuli.storage.store.raft.transport.Starts;
 import io.lazuli.storage.store.replica.Replica;
@@ -251,6 +252,24 @@ class DamageTest {
                     damaged.storage().damage().findings().stream().map(StoreDamage.Finding::kind).toList());
         }
         write(node(1), 5);
+    }
+
+    @Test
+    void aReplicaThatHasFoundAnUnreadableEntryIsNotReliedOn() throws Exception {
+        start(3, "");
+        write(node(1), 200);
+        awaitSound(node(2).storage(), "node 2");
+        cloud.stop(node(2));
+        StoreNode damaged = restart(2).storage();
+        awaitSound(damaged, "node 2");
+        RaftIntegrity asking = node(3).storage().raft(0).orElseThrow().integrity();
+        awaitThat("it is relied on", () -> await(asking.isSound(damaged.self())));
+        Path file = cloud.directory(2).resolve(kinds(cloud.directory(2)).get("group-N/raft/log/N.sst"));
+        flip(file, Files.size(file) / 2);
+
+        assertThrows(DamagedFileException.class, () -> damaged.raft(0).orElseThrow().integrity().verifyLog(bytes -> { }));
+
+        assertFalse(await(asking.isSound(damaged.self())));
     }
 
     @Test
