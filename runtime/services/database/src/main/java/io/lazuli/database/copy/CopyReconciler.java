@@ -36,7 +36,7 @@ public final class CopyReconciler {
     /** A server that somebody else promotes commits nothing. Ended at once, it would make {@code pg_ctl} report a failure. */
     private static final long FOREIGN_GRACE_MILLIS = 1_000;
     private static final long FLOOR_INTERVAL_MILLIS = 5_000;
-    /** After so many starts or rewinds in a row that fail, the data are copied afresh. */
+    /** After so many failed starts, rewinds or attempts to follow in a row, the data are copied afresh. */
     private static final int MAX_REPAIRS = 3;
     /** After so many failed fences or writes of its record in a row, no election counts on the copy. */
     private static final int MAX_LOCAL_FAILURES = 3;
@@ -107,6 +107,10 @@ public final class CopyReconciler {
             if (server.pid() == 0) {
                 if (leadership.isPresent() || following) {
                     environment.note("has lost its server");
+                }
+                if (following && role != Role.STANDBY) {
+                    // Damaged WAL can pass each fence, and end the server only when it asks the primary for more.
+                    failedRepairs++;
                 }
                 standDown();
             }

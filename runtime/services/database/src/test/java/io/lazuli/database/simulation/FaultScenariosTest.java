@@ -99,6 +99,15 @@ class FaultScenariosTest {
     }
 
     @Test
+    void standbyThatCrashesWheneverItFollowsIsCopiedAfresh() {
+        b.server.crashesWhenItFollows = true;
+        b.server.kill();
+        world.await("a new copy", () -> !b.server.crashesWhenItFollows);
+        world.awaitReady();
+        assertEquals(0, world.state.failovers());
+    }
+
+    @Test
     void primaryThatCannotServeYieldsToTheOnlyStandbyThatCan() {
         spoil(Cause.MACHINE, a, b);
         world.await("a successor", () -> world.primary() == c);

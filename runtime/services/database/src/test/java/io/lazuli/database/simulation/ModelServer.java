@@ -36,6 +36,7 @@ final class ModelServer implements Server {
     boolean hasData;
     boolean corrupt;
     boolean crashesInReplay;
+    boolean crashesWhenItFollows;
     /** Whether a firewall keeps it from other servers, while its node is reachable. */
     boolean walledIn;
     boolean refusesChanges;
@@ -187,6 +188,9 @@ final class ModelServer implements Server {
         expect(Mode.STANDBY);
         source = Optional.of(primary);
         applicationName = name;
+        if (crashesWhenItFollows) {
+            kill();
+        }
     }
 
     @Override
@@ -204,6 +208,7 @@ final class ModelServer implements Server {
         kill();
         hasData = false;
         corrupt = false;
+        crashesWhenItFollows = false;
         foreign = false;
         defect = defect.filter(known -> known.cause() != ServerHealth.Cause.FILES).or(() -> lacking);
         fault = Optional.empty();
