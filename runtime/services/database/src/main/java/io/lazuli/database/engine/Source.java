@@ -5,6 +5,7 @@ import io.lazuli.database.model.ServerLinks;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.kernel.HostPort;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** A connection to another copy's primary. While it lasts, that address leads to the same server on the same timeline. */
@@ -42,8 +43,7 @@ record Source(Upstream upstream, HostPort address, AdminSession session) impleme
         History primary = session.one("select pg_read_file(?)", row -> History.parse(upstream.timeline(), row.getString(1)),
                 "pg_wal/" + History.fileName(upstream.timeline()));
         long commonLsn = history.commonLsn(endLsn, primary, flushedLsn);
-        if (commonLsn != flushedLsn
-                && !session.exists("select from pg_ls_waldir() where substr(name, 9) = ?", WalReader.segmentName(commonLsn))) {
+        if (commonLsn != flushedLsn && !canStream(commonLsn)) {
             // A primary that could not survive a crash must not make all its standbys erase their data.
             Optional<String> missing = DataCheck.missingSegment(session);
             if (missing.isPresent()) {
@@ -52,6 +52,16 @@ record Source(Upstream upstream, HostPort address, AdminSession session) impleme
             return WalRelation.STRANGE;
         }
         return commonLsn == endLsn ? WalRelation.BEHIND : WalRelation.DIVERGED;
+    }
+
+    /**
+     * A standby streams a segment from its beginning. If the open segment is deleted, PostgreSQL makes it anew with zeros up to
+     * its present position, also in place of the magic number. A standby would overwrite its own WAL with those.
+     */
+    private boolean canStream(long lsn) throws IOException, InterruptedException {
+        return session.exists("select from pg_ls_waldir() where substr(name, 9) = ?", WalReader.segmentName(lsn))
+                && !session.exists("select where pg_read_binary_file(?, 0, 2, true) = decode('0000', 'hex')",
+                        WalReader.file(Path.of("pg_wal"), upstream.timeline(), lsn).toString());
     }
 
     @Override

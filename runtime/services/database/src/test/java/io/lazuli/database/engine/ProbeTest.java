@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.database.model.CancelledWaits;
+import io.lazuli.database.model.Server.WalRelation;
 import io.lazuli.database.model.ServerHealth.Cause;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
@@ -129,6 +130,28 @@ class ProbeTest {
             awaitFault(primary, Cause.FILES, "lacks the WAL segment");
             return assertThrows(IOException.class, () -> standby.server().compare(primary.upstream()));
         });
+    }
+
+    @Test
+    void standbyIsCopiedAfreshIfItsPrimaryHasMadeADeletedSegmentAnew() throws Exception {
+        // The server then writes the segment's first page no more.
+        primary.admin("select pg_logical_emit_message(true, 'test', repeat('x', " + 2 * WalReader.PAGE_BYTES + "))");
+        primary.server().checkpoint();
+        standby.catchUp(primary);
+        standby.fence();
+        primary.configure();
+        Path segment = primary.wal().resolve(primary.admin("select pg_walfile_name(pg_current_wal_lsn())"));
+        Files.delete(segment);
+        primary.sql("insert into t values (2)");
+        assertTrue(Files.exists(segment));
+
+        assertEquals(WalRelation.STRANGE, standby.server().compare(primary.upstream()));
+
+        standby.server().copyFrom(primary.upstream(), standby.name());
+        primary.configure(standby);
+        standby.follow(primary);
+        assertEquals("2", standby.sql("select max(n) from t"));
+        primary.sql("delete from t where n = 2");
     }
 
     @Test

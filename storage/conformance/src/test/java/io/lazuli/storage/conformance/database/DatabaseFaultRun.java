@@ -71,6 +71,8 @@ final class DatabaseFaultRun {
             Duration writesAgain = Duration.ZERO;
             if (fault == DatabaseFault.NO_MAJORITY) {
                 rows.awaitCommits(spared, WITHOUT_MAJORITY);
+            } else if (fault == DatabaseFault.DELETE_WAL && makesWalAnew(victim, failovers)) {
+                System.out.println(victim + " has made its open segment anew, and may stay the primary");
             } else {
                 writesAgain = Duration.ofNanos(rows.awaitPrimaryAfter(timeline, spared) - faultNanos);
             }
@@ -86,6 +88,13 @@ final class DatabaseFaultRun {
             return new Outcome(victim, struckAt, writesAgain, rows.longestGap(faultNanos, spared),
                     database.acknowledgedCount() - rowsBefore);
         }
+    }
+
+    /** If PostgreSQL does that before a probe has missed the file, the standbys are copied afresh in place of a failover. */
+    private boolean makesWalAnew(String primary, long failoversBefore) {
+        Await.until(primary + " yields, or has WAL again",
+                () -> !database.copy(primary).walSegments().isEmpty() || database.failovers() > failoversBefore);
+        return database.failovers() == failoversBefore;
     }
 
     /** Restores the seconds before, in and after each fault when all are over. Then the node that restores dies. */
