@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
@@ -40,7 +39,6 @@ class KeptSignInTest {
     static void start() {
         http = HttpClient.newHttpClient();
         cloud = TestCloud.start(1);
-        Await.until("the cloud has its format level", () -> cloud.formatLevel("node-1").hasReached(FormatLevel.ISOLATION));
     }
 
     @Test

@@ -4,12 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.project.StoredProjects;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
-import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
 import java.io.IOException;
@@ -53,7 +51,6 @@ class PortKeysTest {
         Files.writeString(Files.createDirectory(files.resolve("app")).resolve("service.conf"),
                 "roles.web { kind = web, command = [sleep, \"600\"], instances = 0 }");
         cloud = TestCloud.startWith(() -> List.of(new Probe()), 1);
-        Await.until("the cloud has its format level", () -> cloud.formatLevel("node-1").hasReached(FormatLevel.NETWORKS));
     }
 
     @Test

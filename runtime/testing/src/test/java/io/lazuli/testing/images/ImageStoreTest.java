@@ -14,7 +14,6 @@ import io.lazuli.fabric.backup.ImageContents;
 import io.lazuli.host.image.ImageSource;
 import io.lazuli.image.store.ImageStore;
 import io.lazuli.kernel.Blocking;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.packing.image.Blob;
@@ -89,7 +88,6 @@ class ImageStoreTest {
     @BeforeAll
     static void start() {
         cloud = TestCloud.startWith(() -> List.of(new Probe()), 1, "lazuli.images.unused-grace = 3s");
-        Await.until("the cloud knows images", () -> cloud.formatLevel(NODE).hasReached(FormatLevel.IMAGES));
         cloud.command("project", "create", "red", "--no-sandbox");
         cloud.command("project", "create", "blue", "--no-sandbox");
         red = operator("red", "project/red", "shop");

@@ -8,7 +8,6 @@ import io.lazuli.api.identity.DeviceApi;
 import io.lazuli.api.identity.IssuerApi;
 import io.lazuli.api.identity.PolicyApi;
 import io.lazuli.api.identity.UserApi;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
@@ -97,9 +96,7 @@ class DrivePagesTest {
     }
 
     private static TestCloud newCloud() {
-        TestCloud started = TestCloud.startWith(List::of, 1, "lazuli.store.max-groups = 1");
-        Await.until("the cloud has its format level", () -> started.formatLevel("node-1").hasReached(FormatLevel.ACCOUNTS));
-        return started;
+        return TestCloud.startWith(List::of, 1, "lazuli.store.max-groups = 1");
     }
 
     private static FormBrowser signedIn(String name, String url) {

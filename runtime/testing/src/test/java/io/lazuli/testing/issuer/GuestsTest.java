@@ -10,7 +10,6 @@ import io.lazuli.api.identity.IssuerApi;
 import io.lazuli.api.identity.MailApi;
 import io.lazuli.api.identity.UserApi;
 import io.lazuli.api.project.ProjectApi;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.identity.Audiences;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
@@ -217,9 +216,7 @@ class GuestsTest extends IssuerFixture {
     }
 
     private static TestCloud newCloud() {
-        TestCloud started = TestCloud.start(1, "lazuli.store.max-groups = 1");
-        Await.until("the cloud has its format level", () -> started.formatLevel("node-1").hasReached(FormatLevel.ACCOUNTS));
-        return started;
+        return TestCloud.start(1, "lazuli.store.max-groups = 1");
     }
 
     private static void deploy(String name, String project, String... more) {

@@ -12,7 +12,6 @@ import io.lazuli.identity.directory.DirectoryRows;
 import io.lazuli.identity.directory.Fact;
 import io.lazuli.identity.web.Issuer;
 import io.lazuli.kernel.Blocking;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.identity.DevicePasswords;
 import io.lazuli.security.identity.Login;
 import io.lazuli.service.Descriptor;
@@ -164,9 +163,7 @@ class IdentityBackupTest {
     }
 
     private TestCloud start() {
-        TestCloud cloud = TestCloud.startWith(() -> List.of(probe), 1, "lazuli.store.max-groups = 1");
-        Await.until("the cloud knows identities", () -> cloud.formatLevel(NODE).hasReached(FormatLevel.ACCOUNTS));
-        return cloud;
+        return TestCloud.startWith(() -> List.of(probe), 1, "lazuli.store.max-groups = 1");
     }
 
     /** Those of the cloud that was started last, in clear. */

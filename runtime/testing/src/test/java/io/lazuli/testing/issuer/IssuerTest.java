@@ -19,7 +19,6 @@ import io.lazuli.api.identity.UserApi;
 import io.lazuli.identity.credential.Totp;
 import io.lazuli.identity.directory.Urls;
 import io.lazuli.kernel.Blocking;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.identity.Audiences;
 import io.lazuli.security.identity.Authenticator;
 import io.lazuli.security.identity.Delegations;
@@ -80,7 +79,6 @@ class IssuerTest extends IssuerFixture {
     @BeforeAll
     static void start() {
         cloud = TestCloud.startWith(() -> List.of(new Probe()), 1);
-        Await.until("the cloud knows identities", () -> cloud.formatLevel("node-1").hasReached(FormatLevel.ISOLATION));
         admin = cloud.admin();
         issuer = admin.call(IssuerApi.ISSUER, Empty.INSTANCE);
         discovery = get(issuer.issuer() + "/.well-known/openid-configuration");

@@ -8,7 +8,6 @@ import io.lazuli.api.identity.IssuerApi;
 import io.lazuli.api.identity.MailApi;
 import io.lazuli.api.identity.UserApi;
 import io.lazuli.identity.credential.Totp;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
@@ -142,8 +141,6 @@ class MailedLinksTest {
     }
 
     private static TestCloud newCloud() {
-        TestCloud started = TestCloud.start(1, "lazuli.store.max-groups = 1");
-        Await.until("the cloud has its format level", () -> started.formatLevel(NODE).hasReached(FormatLevel.ACCOUNTS));
-        return started;
+        return TestCloud.start(1, "lazuli.store.max-groups = 1");
     }
 }

@@ -12,7 +12,6 @@ import io.lazuli.api.identity.UserApi;
 import io.lazuli.identity.credential.Totp;
 import io.lazuli.identity.directory.Urls;
 import io.lazuli.kernel.Blocking;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.identity.Audiences;
 import io.lazuli.security.identity.DevicePasswords;
 import io.lazuli.security.identity.IdentityException;
@@ -58,7 +57,6 @@ class SecondFactorTest extends IssuerFixture {
     @BeforeAll
     static void start() {
         IssuerTest.start();
-        Await.until("the cloud knows accounts", () -> cloud.formatLevel("node-1").hasReached(FormatLevel.ACCOUNTS));
         origin = issuer.url().replace("127.0.0.1", "localhost");
         assertFalse(new FormBrowser().open(issuer.url()).shows("User name").text().contains("passkey"));
     }
@@ -227,7 +225,6 @@ class SecondFactorTest extends IssuerFixture {
         List<String> codes = enrol("hal").codes();
         cloud.command(passphrase, "backup", files.toString());
         try (TestCloud fresh = TestCloud.startWith(List::of, 1, "lazuli.identity.url = \"http://127.0.0.1:1\"")) {
-            Await.until("the cloud knows accounts", () -> fresh.formatLevel("node-1").hasReached(FormatLevel.ACCOUNTS));
             assertTrue(fresh.run("issuer", "policy", "--passkeys").toString().contains("set lazuli.identity.url"));
             fresh.command(passphrase, "restore", files.toString(), "--identities");
             assertEquals(cloud.command("user", "show", "hal").text(), fresh.command("user", "show", "hal").text());

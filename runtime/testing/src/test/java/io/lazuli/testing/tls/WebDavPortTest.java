@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.TestCloud;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Area.TLS)
 class WebDavPortTest {
 
-    private static final String NODE = "node-1";
     private static final String PRODUCTION = """
             lazuli { mode = production, store.max-groups = 1, admin.token = the-token-of-the-administrator, tls.nodes = off }
             lazuli.accounts = [{ name = family, key1 = "%s" }]
@@ -70,9 +68,7 @@ class WebDavPortTest {
 
     /** Returns the address of a drive, with plain HTTP. */
     private String start(String settings) {
-        TestCloud started = TestCloud.start(1, PRODUCTION, settings);
-        cloud = started;
-        Await.until("the cloud knows devices", () -> started.formatLevel(NODE).hasReached(FormatLevel.SYNC));
+        cloud = TestCloud.start(1, PRODUCTION, settings);
         cloud.command("user", "create", "ada");
         cloud.command("grant", "user/ada", "blob-data-reader", "--scope", "account/family");
         device = cloud.command("device", "add", "phone", "--user", "ada", "--json").json();

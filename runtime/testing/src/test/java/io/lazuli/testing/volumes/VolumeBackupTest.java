@@ -8,7 +8,6 @@ import io.lazuli.fabric.volume.Snapshot;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.fabric.volume.VolumeHome;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.node.recover.RecoverCommand;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Service;
@@ -77,7 +76,6 @@ class VolumeBackupTest {
         Files.writeString(program.resolve("run.sh"), "[ -e data/noise ] || head -c " + NOISE_BYTES
                 + " /dev/urandom > data/noise\nprintf x >> data/starts\nexec sleep 3600\n");
         cloud = TestCloud.startWith(() -> List.of(new Probe()), 1);
-        Await.until("the cloud knows volumes", () -> cloud.formatLevel(NODE).hasReached(FormatLevel.VOLUMES));
         cloud.command("project", "create", "red", "--no-sandbox");
         deploy();
     }

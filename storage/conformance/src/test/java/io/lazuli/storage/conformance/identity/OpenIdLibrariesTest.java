@@ -6,9 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.identity.IssuerApi;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.conformance.cloud.NodePackages;
-import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
@@ -33,7 +31,6 @@ class OpenIdLibrariesTest {
     void aUserArrivesWithNameGroupsAndTheMarkOfTheAddress() throws Exception {
         Path scripts = NodePackages.installed(Path.of("js/openid"), "oidc-provider");
         try (TestCloud cloud = TestCloud.start(1)) {
-            Await.until("the cloud has its format level", () -> cloud.formatLevel("node-1").hasReached(FormatLevel.ISOLATION));
             IssuerApi.Issuer issuer = cloud.admin().call(IssuerApi.ISSUER);
             Process provider = node(scripts, "provider.mjs", issuer.url() + "/signin/callback/corp");
             try (BufferedReader lines = provider.inputReader(StandardCharsets.UTF_8)) {

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Page;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.identity.IssuerApi;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.conformance.cloud.NodePackages;
 import io.lazuli.storage.conformance.web.Chromium;
 import io.lazuli.testing.Await;
@@ -71,7 +70,6 @@ class ProviderRecheckIT {
         Path scripts = NodePackages.installed(Path.of("js/openid"), "oidc-provider");
         chromium = Chromium.launch();
         cloud = TestCloud.start(1, "lazuli.store.max-groups = 1");
-        Await.until("the cloud has its format level", () -> cloud.formatLevel(NODE).hasReached(FormatLevel.ACCOUNTS));
         issuer = cloud.admin().call(IssuerApi.ISSUER);
         provider = new ProcessBuilder("node", "rechecks.mjs", issuer.url() + "/signin/callback/corp").directory(scripts.toFile())
                 .redirectError(ProcessBuilder.Redirect.INHERIT).start();

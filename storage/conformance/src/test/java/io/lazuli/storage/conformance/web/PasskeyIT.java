@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Page;
 import io.lazuli.api.identity.IssuerApi;
-import io.lazuli.kernel.FormatLevel;
-import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
@@ -35,7 +33,6 @@ class PasskeyIT {
 
     @Test
     void anInvitedUserAddsAPasskeySignsInWithItAndReplacesItAfterItsLoss() {
-        Await.until("the cloud knows accounts", () -> cloud.formatLevel(NODE).hasReached(FormatLevel.ACCOUNTS));
         cloud.command("issuer", "policy", "--passkeys", "--recovery-codes", "--require-second-factor");
         String recoveryCode = enrol();
 
