@@ -36,7 +36,7 @@ public final class CopyReconciler {
     /** A server that somebody else promotes commits nothing. Ended at once, it would make {@code pg_ctl} report a failure. */
     private static final long FOREIGN_GRACE_MILLIS = 1_000;
     private static final long FLOOR_INTERVAL_MILLIS = 5_000;
-    /** After so many failed starts, rewinds or attempts to follow in a row, the data are copied afresh. */
+    /** After so many failed starts or rewinds in a row, or so many failed attempts to follow, the data are copied afresh. */
     private static final int MAX_REPAIRS = 3;
     /** After so many failed fences or writes of its record in a row, no election counts on the copy. */
     private static final int MAX_LOCAL_FAILURES = 3;
@@ -65,6 +65,8 @@ public final class CopyReconciler {
     private boolean seenInStep;
     private String problem = "";
     private int failedRepairs;
+    /** How often in a row the server has ended in this epoch after it began to follow, and before it streamed. */
+    private int failedFollows;
     private int failedFences;
     private int unansweredCalls;
     private long unansweredSinceMillis;
@@ -109,8 +111,7 @@ public final class CopyReconciler {
                     environment.note("has lost its server");
                 }
                 if (following && role != Role.STANDBY) {
-                    // Damaged WAL can pass each fence, and end the server only when it asks the primary for more.
-                    failedRepairs++;
+                    failedFollows++;
                 }
                 standDown();
             }
@@ -166,6 +167,7 @@ public final class CopyReconciler {
         boolean newEpoch = term.epoch() > recordStore.record().epoch();
         if (newEpoch) {
             standDown();
+            failedFollows = 0;
         }
         primaryIsUnfit = order.primaryIsUnfit();
         server.tune(state.definition());
@@ -337,7 +339,7 @@ public final class CopyReconciler {
             return;
         }
         Upstream upstream = order.upstream().get();
-        if (!server.hasData() || discards || failedRepairs >= MAX_REPAIRS) {
+        if (!server.hasData() || discards || failedRepairs >= MAX_REPAIRS || cannotFollow(order)) {
             copy(order, self);
         } else if (fence(order.state())) {
             switch (server.compare(upstream)) {
@@ -355,6 +357,15 @@ public final class CopyReconciler {
                 case STRANGE -> copy(order, self);
             }
         }
+    }
+
+    /**
+     * Damaged WAL can pass each fence, and end the server only when it asks the primary for more. Such a copy can still be
+     * elected, so it keeps its data while the primary or the disk may be the cause.
+     */
+    private boolean cannotFollow(Order order) throws IOException {
+        return failedFollows >= MAX_REPAIRS && !primaryIsUnfit && environment.host().room() != DiskPressure.FULL
+                && environment.hasRoomFor(order.sizeBytes());
     }
 
     private boolean needsRestart(Order order) {
@@ -404,6 +415,7 @@ public final class CopyReconciler {
         foreign = false;
         seen = Observation.NONE;
         failedRepairs = 0;
+        failedFollows = 0;
     }
 
     private void beginRepair(Role repair, String words) throws IOException {
@@ -468,6 +480,7 @@ public final class CopyReconciler {
         role = next;
         cold = false;
         failedRepairs = 0;
+        failedFollows = 0;
     }
 
     /** Forgets what the server does. It is fenced before it does anything else. */

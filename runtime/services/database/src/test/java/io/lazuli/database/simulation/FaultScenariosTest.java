@@ -108,6 +108,18 @@ class FaultScenariosTest {
     }
 
     @Test
+    void standbyThatCrashesWheneverItFollowsKeepsItsDataWhileThePrimaryCannotServe() {
+        spoil(Cause.MACHINE, a, b, c);
+        world.run(LONG_MILLIS);
+        b.server.crashesWhenItFollows = true;
+        b.server.kill();
+        world.run(LONG_MILLIS);
+        int starts = b.server.starts;
+        world.await("another start", () -> b.server.starts > starts);
+        assertTrue(b.server.crashesWhenItFollows, "it was copied afresh");
+    }
+
+    @Test
     void primaryThatCannotServeYieldsToTheOnlyStandbyThatCan() {
         spoil(Cause.MACHINE, a, b);
         world.await("a successor", () -> world.primary() == c);
