@@ -5,7 +5,6 @@ import io.lazuli.database.model.ServerLinks;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.kernel.HostPort;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /** A connection to another copy's primary. While it lasts, that address leads to the same server on the same timeline. */
@@ -43,7 +42,8 @@ record Source(Upstream upstream, HostPort address, AdminSession session) impleme
         History primary = session.one("select pg_read_file(?)", row -> History.parse(upstream.timeline(), row.getString(1)),
                 "pg_wal/" + History.fileName(upstream.timeline()));
         long commonLsn = history.commonLsn(endLsn, primary, flushedLsn);
-        if (commonLsn != flushedLsn && !canStream(commonLsn)) {
+        if (commonLsn != flushedLsn
+                && !session.exists("select from pg_ls_waldir() where substr(name, 9) = ?", WalReader.segmentName(commonLsn))) {
             // A primary that could not survive a crash must not make all its standbys erase their data.
             Optional<String> missing = DataCheck.missingSegment(session);
             if (missing.isPresent()) {
@@ -51,17 +51,25 @@ record Source(Upstream upstream, HostPort address, AdminSession session) impleme
             }
             return WalRelation.STRANGE;
         }
+        if (hasBlankSegment(commonLsn, flushedLsn)) {
+            // The primary survives a crash only with a checkpoint in a later segment. That must come before the copy is erased.
+            session.execute("select pg_switch_wal()");
+            session.checkpoint();
+            return WalRelation.STRANGE;
+        }
         return commonLsn == endLsn ? WalRelation.BEHIND : WalRelation.DIVERGED;
     }
 
     /**
-     * A standby streams a segment from its beginning. If the open segment is deleted, PostgreSQL makes it anew with zeros up to
-     * its present position, also in place of the magic number. A standby would overwrite its own WAL with those.
+     * If the open segment is deleted, PostgreSQL makes it anew with zeros up to its present position, also in place of the magic
+     * number. A standby streams each segment from its beginning, so it would overwrite its own WAL with those zeros.
      */
-    private boolean canStream(long lsn) throws IOException, InterruptedException {
-        return session.exists("select from pg_ls_waldir() where substr(name, 9) = ?", WalReader.segmentName(lsn))
-                && !session.exists("select where pg_read_binary_file(?, 0, 2, true) = decode('0000', 'hex')",
-                        WalReader.file(Path.of("pg_wal"), upstream.timeline(), lsn).toString());
+    private boolean hasBlankSegment(long fromLsn, long flushedLsn) throws IOException, InterruptedException {
+        String timeline = "%08X".formatted(upstream.timeline());
+        return session.exists("""
+                select from pg_ls_waldir() where case when length(name) = 24 and name collate "C" between ? and ?
+                    then pg_read_binary_file('pg_wal/' || name, 0, 2, true) = decode('0000', 'hex') end""",
+                timeline + WalReader.segmentName(fromLsn), timeline + WalReader.segmentName(flushedLsn - 1));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.lazuli.database.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -147,6 +148,7 @@ class ProbeTest {
 
         assertEquals(WalRelation.STRANGE, standby.server().compare(primary.upstream()));
 
+        assertNotEquals(segment.getFileName().toString(), primary.admin("select redo_wal_file from pg_control_checkpoint()"));
         standby.server().copyFrom(primary.upstream(), standby.name());
         primary.configure(standby);
         standby.follow(primary);

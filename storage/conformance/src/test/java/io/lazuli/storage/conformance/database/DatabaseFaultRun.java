@@ -64,6 +64,8 @@ final class DatabaseFaultRun {
             long failovers = database.failovers();
             String victim = database.primary();
             List<String> spared = fault == DatabaseFault.NO_MAJORITY ? List.of(victim) : without(nodes, victim);
+            Optional<Path> deletedSegment =
+                    fault == DatabaseFault.DELETE_WAL ? Optional.of(database.openSegment(victim)) : Optional.empty();
 
             Instant struckAt = Instant.ofEpochMilli(System.currentTimeMillis());
             long faultNanos = System.nanoTime();
@@ -71,8 +73,10 @@ final class DatabaseFaultRun {
             Duration writesAgain = Duration.ZERO;
             if (fault == DatabaseFault.NO_MAJORITY) {
                 rows.awaitCommits(spared, WITHOUT_MAJORITY);
-            } else if (fault == DatabaseFault.DELETE_WAL && makesWalAnew(victim, failovers)) {
+            } else if (deletedSegment.isPresent() && isMadeAnew(deletedSegment.get(), failovers)) {
                 System.out.println(victim + " has made its open segment anew, and may stay the primary");
+                database.assertWholeOn(nodes);
+                writesAgain = rows.longestGap(faultNanos, spared);
             } else {
                 writesAgain = Duration.ofNanos(rows.awaitPrimaryAfter(timeline, spared) - faultNanos);
             }
@@ -91,9 +95,9 @@ final class DatabaseFaultRun {
     }
 
     /** If PostgreSQL does that before a probe has missed the file, the standbys are copied afresh in place of a failover. */
-    private boolean makesWalAnew(String primary, long failoversBefore) {
-        Await.until(primary + " yields, or has WAL again",
-                () -> !database.copy(primary).walSegments().isEmpty() || database.failovers() > failoversBefore);
+    private boolean isMadeAnew(Path segment, long failoversBefore) {
+        Await.until("the primary yields, or has " + segment + " again",
+                () -> Files.exists(segment) || database.failovers() > failoversBefore);
         return database.failovers() == failoversBefore;
     }
 

@@ -108,15 +108,11 @@ record TrialCopy(Path directory) {
     }
 
     void deleteWal() throws IOException {
-        for (Path segment : walSegments()) {
-            Files.deleteIfExists(segment);
+        try (Stream<Path> files = Files.list(data().resolve("pg_wal"))) {
+            for (Path segment : files.filter(file -> file.getFileName().toString().matches("\\p{XDigit}{24}")).toList()) {
+                Files.deleteIfExists(segment);
+            }
         }
-    }
-
-    /** It is empty while a new copy has no directory for them. */
-    List<Path> walSegments() {
-        String[] names = data().resolve("pg_wal").toFile().list((parent, name) -> name.matches("\\p{XDigit}{24}"));
-        return names == null ? List.of() : Stream.of(names).map(data().resolve("pg_wal")::resolve).toList();
     }
 
     void spoilConfiguration() throws IOException {
