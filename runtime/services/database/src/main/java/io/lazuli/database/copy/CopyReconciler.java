@@ -308,7 +308,10 @@ public final class CopyReconciler {
     private void handOver(Leadership lead) throws IOException, InterruptedException {
         if (!lead.drains()) {
             try {
-                server.checkpoint();
+                // A checkpoint would make a deleted WAL segment anew, and commits after that gap could be lost.
+                if (!server.checkup().has(ServerHealth.Cause.FILES)) {
+                    server.checkpoint();
+                }
             } finally {
                 lead.beginDrain(environment.nowMillis());
             }

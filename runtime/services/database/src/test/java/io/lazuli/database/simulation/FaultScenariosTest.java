@@ -120,6 +120,13 @@ class FaultScenariosTest {
     }
 
     @Test
+    void primaryThatLacksFilesYieldsWithoutACheckpointAmidCommits() {
+        spoil(Cause.FILES, a);
+        world.await("a successor", () -> world.primary() != a);
+        assertEquals(0, a.server.checkpoints);
+    }
+
+    @Test
     void primaryThatCannotServeYieldsToTheOnlyStandbyThatCan() {
         spoil(Cause.MACHINE, a, b);
         world.await("a successor", () -> world.primary() == c);

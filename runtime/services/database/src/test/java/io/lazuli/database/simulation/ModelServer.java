@@ -46,6 +46,7 @@ final class ModelServer implements Server {
     /** It does not start with other values than these. */
     Predicate<StartSettings> startsWith = any -> true;
     int starts;
+    int checkpoints;
     DiskPressure writeLimit = DiskPressure.AMPLE;
 
     private final World world;
@@ -261,6 +262,7 @@ final class ModelServer implements Server {
     @Override
     public void checkpoint() throws IOException {
         expect(Mode.PRIMARY);
+        checkpoints++;
     }
 
     @Override
