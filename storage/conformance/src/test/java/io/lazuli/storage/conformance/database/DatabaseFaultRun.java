@@ -73,7 +73,7 @@ final class DatabaseFaultRun {
             Duration writesAgain = Duration.ZERO;
             if (fault == DatabaseFault.NO_MAJORITY) {
                 rows.awaitCommits(spared, WITHOUT_MAJORITY);
-            } else if (deletedSegment.isPresent() && isMadeAnew(deletedSegment.get(), failovers)) {
+            } else if (deletedSegment.isPresent() && isMadeAnew(deletedSegment.get(), victim)) {
                 System.out.println(victim + " has made its open segment anew, and may stay the primary");
                 database.assertWholeOn(nodes);
                 writesAgain = rows.longestGap(faultNanos, spared);
@@ -95,10 +95,10 @@ final class DatabaseFaultRun {
     }
 
     /** If PostgreSQL does that before a probe has missed the file, the standbys are copied afresh in place of a failover. */
-    private boolean isMadeAnew(Path segment, long failoversBefore) {
+    private boolean isMadeAnew(Path segment, String primary) {
         Await.until("the primary yields, or has " + segment + " again",
-                () -> Files.exists(segment) || database.failovers() > failoversBefore);
-        return database.failovers() == failoversBefore;
+                () -> Files.exists(segment) || !database.primary().equals(primary));
+        return database.primary().equals(primary);
     }
 
     /** Restores the seconds before, in and after each fault when all are over. Then the node that restores dies. */
