@@ -65,11 +65,10 @@ record Source(Upstream upstream, HostPort address, AdminSession session) impleme
      * number. A standby streams each segment from its beginning, so it would overwrite its own WAL with those zeros.
      */
     private boolean hasBlankSegment(long fromLsn, long flushedLsn) throws IOException, InterruptedException {
-        String timeline = "%08X".formatted(upstream.timeline());
         return session.exists("""
                 select from pg_ls_waldir() where case when length(name) = 24 and name collate "C" between ? and ?
                     then pg_read_binary_file('pg_wal/' || name, 0, 2, true) = decode('0000', 'hex') end""",
-                timeline + WalReader.segmentName(fromLsn), timeline + WalReader.segmentName(flushedLsn - 1));
+                WalReader.fileName(upstream.timeline(), fromLsn), WalReader.fileName(upstream.timeline(), flushedLsn - 1));
     }
 
     @Override

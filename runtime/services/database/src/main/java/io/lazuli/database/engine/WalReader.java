@@ -74,12 +74,16 @@ final class WalReader implements AutoCloseable {
         return "%08X%08X".formatted(lsn >>> Integer.SIZE, Integer.toUnsignedLong((int) lsn) / SEGMENT_BYTES);
     }
 
+    static String fileName(int timeline, long lsn) {
+        return "%08X".formatted(timeline) + segmentName(lsn);
+    }
+
     Path file(long lsn) {
         return file(directory, timelineOfFile.applyAsInt(lsn), lsn);
     }
 
     static Path file(Path directory, int timeline, long lsn) {
-        return directory.resolve("%08X".formatted(timeline) + segmentName(lsn));
+        return directory.resolve(fileName(timeline, lsn));
     }
 
     /** Takes the record that follows this end without a look at the one before it. */
