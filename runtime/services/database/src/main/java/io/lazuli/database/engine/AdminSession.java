@@ -123,6 +123,12 @@ final class AdminSession implements AutoCloseable {
         query(CHECKPOINT_TIMEOUT, "checkpoint", row -> true);
     }
 
+    /** Afterwards a primary needs none of its present WAL segments to survive a crash. */
+    void checkpointInNewSegment() throws IOException, InterruptedException {
+        execute("select pg_switch_wal()");
+        checkpoint();
+    }
+
     /** The end of a record up to which a primary has flushed its WAL. */
     long flushedLsn() throws IOException, InterruptedException {
         long lsn = one("select pg_current_wal_flush_lsn() - '0/0'", row -> row.getLong(1));

@@ -13,6 +13,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Looks for the files that a running server needs. It believes no error of SQL, because any user can raise one that names a
@@ -22,6 +24,7 @@ import java.util.regex.Pattern;
  */
 record DataCheck(CopyFiles files, LostFiles lost, Consumer<Boolean> waitsForDisk) {
 
+    private static final Logger LOG = LoggerFactory.getLogger(DataCheck.class);
     private static final List<String> NEEDED = List.of("global", "global/pg_control", "global/pg_filenode.map", "base",
             "pg_wal", "pg_xact", "pg_multixact/offsets", "pg_multixact/members");
     private static final int OWNER_OF_FILE = 0b110_000_000;
@@ -58,8 +61,21 @@ record DataCheck(CopyFiles files, LostFiles lost, Consumer<Boolean> waitsForDisk
         }
         lost.update(relations);
         Optional<String> found = lost.fault().or(() -> defects.values().stream().findFirst());
-        return found.isPresent() ? found
-                : missingSegment(session).map(name -> "lacks the WAL segment " + name + ", which a restart would need");
+        return found.isPresent() ? found : ofWal(session);
+    }
+
+    /**
+     * A primary whose open segment is deleted can send WAL with a gap, which its standbys acknowledge but cannot replay. So it
+     * must not yield to them. It still has each commit in memory, and needs the deleted WAL no more after a checkpoint.
+     */
+    private Optional<String> ofWal(AdminSession session) throws IOException, InterruptedException {
+        Optional<String> missing = missingSegment(session);
+        if (missing.isPresent() && session.exists("select where not pg_is_in_recovery()")) {
+            LOG.warn("the primary in {} lacks the WAL segment {}, so it writes a checkpoint", files.directory, missing.get());
+            session.checkpointInNewSegment();
+            missing = missingSegment(session);
+        }
+        return missing.map(name -> "lacks the WAL segment " + name + ", which a restart would need");
     }
 
     /** A catalog without its file fails the query that would list it. Only one that fails twice has not just been rewritten. */

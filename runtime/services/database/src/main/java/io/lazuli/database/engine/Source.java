@@ -52,9 +52,8 @@ record Source(Upstream upstream, HostPort address, AdminSession session) impleme
             return WalRelation.STRANGE;
         }
         if (hasBlankSegment(commonLsn, flushedLsn)) {
-            // The primary survives a crash only with a checkpoint in a later segment. That must come before the copy is erased.
-            session.execute("select pg_switch_wal()");
-            session.checkpoint();
+            // The primary must be able to survive a crash before the copy is erased.
+            session.checkpointInNewSegment();
             return WalRelation.STRANGE;
         }
         return commonLsn == endLsn ? WalRelation.BEHIND : WalRelation.DIVERGED;

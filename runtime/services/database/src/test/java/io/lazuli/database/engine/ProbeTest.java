@@ -121,15 +121,36 @@ class ProbeTest {
     }
 
     @Test
-    void primaryWithoutItsWalIsAFaultAndMakesNoStandbyEraseItsData() throws Exception {
+    void primaryWithoutItsWalMakesNoStandbyEraseItsDataUntilItCanSurviveACrashAgain() throws Exception {
         primary.server().checkpoint();
         standby.catchUp(primary);
         standby.fence();
-        primary.admin("select pg_logical_emit_message(false, 'test', ''), pg_switch_wal()");
-        String segment = primary.admin("select pg_walfile_name(redo_lsn) from pg_control_checkpoint()");
-        whileMissing(primary.wal().resolve(segment), () -> {
-            awaitFault(primary, Cause.FILES, "lacks the WAL segment");
-            return assertThrows(IOException.class, () -> standby.server().compare(primary.upstream()));
+        primary.configure();
+        primary.sql("insert into t values (2)");
+        primary.admin("select pg_switch_wal()");
+        Files.delete(primary.wal().resolve(primary.admin("select redo_wal_file from pg_control_checkpoint()")));
+        assertThrows(IOException.class, () -> standby.server().compare(primary.upstream()));
+
+        assertEquals(Optional.empty(), primary.probe().fault());
+
+        assertEquals(WalRelation.STRANGE, standby.server().compare(primary.upstream()));
+        primary.crash();
+        primary.promote(++timeline);
+        standby.server().copyFrom(primary.upstream(), standby.name());
+        primary.configure(standby);
+        standby.follow(primary);
+        assertEquals("2", standby.sql("select max(n) from t"));
+        primary.sql("delete from t where n = 2");
+    }
+
+    @Test
+    void standbyWithoutItsWalIsAFault() throws Exception {
+        primary.sql("update t set n = n");
+        standby.catchUp(primary);
+        standby.fence();
+        whileMissing(standby.wal().resolve(primary.admin("select pg_walfile_name(pg_current_wal_lsn())")), () -> {
+            awaitFault(standby, Cause.FILES, "lacks the WAL segment");
+            return null;
         });
     }
 

@@ -64,8 +64,6 @@ final class DatabaseFaultRun {
             long failovers = database.failovers();
             String victim = database.primary();
             List<String> spared = fault == DatabaseFault.NO_MAJORITY ? List.of(victim) : without(nodes, victim);
-            Optional<Path> deletedSegment =
-                    fault == DatabaseFault.DELETE_WAL ? Optional.of(database.openSegment(victim)) : Optional.empty();
 
             Instant struckAt = Instant.ofEpochMilli(System.currentTimeMillis());
             long faultNanos = System.nanoTime();
@@ -73,8 +71,9 @@ final class DatabaseFaultRun {
             Duration writesAgain = Duration.ZERO;
             if (fault == DatabaseFault.NO_MAJORITY) {
                 rows.awaitCommits(spared, WITHOUT_MAJORITY);
-            } else if (deletedSegment.isPresent() && isMadeAnew(deletedSegment.get(), victim)) {
-                System.out.println(victim + " has made its open segment anew, and may stay the primary");
+            } else if (fault == DatabaseFault.DELETE_WAL) {
+                // The primary stays, unless its server crashes first.
+                Await.until(victim + " has WAL again", () -> !database.copy(victim).walSegments().isEmpty());
                 database.assertWholeOn(nodes);
                 writesAgain = rows.longestGap(faultNanos, spared);
             } else {
@@ -92,13 +91,6 @@ final class DatabaseFaultRun {
             return new Outcome(victim, struckAt, writesAgain, rows.longestGap(faultNanos, spared),
                     database.acknowledgedCount() - rowsBefore);
         }
-    }
-
-    /** If PostgreSQL does that before a probe has missed the file, the standbys are copied afresh in place of a failover. */
-    private boolean isMadeAnew(Path segment, String primary) {
-        Await.until("the primary yields, or has " + segment + " again",
-                () -> Files.exists(segment) || !database.primary().equals(primary));
-        return database.primary().equals(primary);
     }
 
     /** Restores the seconds before, in and after each fault when all are over. Then the node that restores dies. */

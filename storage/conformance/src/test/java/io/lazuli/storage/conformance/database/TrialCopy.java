@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
@@ -107,11 +108,19 @@ record TrialCopy(Path directory) {
         System.out.println("pg_ctl " + command + " has ended with " + process.onExit().join().exitValue());
     }
 
-    void deleteWal() throws IOException {
+    List<Path> walSegments() {
         try (Stream<Path> files = Files.list(data().resolve("pg_wal"))) {
-            for (Path segment : files.filter(file -> file.getFileName().toString().matches("\\p{XDigit}{24}")).toList()) {
-                Files.deleteIfExists(segment);
-            }
+            return files.filter(file -> file.getFileName().toString().matches("\\p{XDigit}{24}")).toList();
+        } catch (NoSuchFileException whileItIsCopied) {
+            return List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    void deleteWal() throws IOException {
+        for (Path segment : walSegments()) {
+            Files.deleteIfExists(segment);
         }
     }
 

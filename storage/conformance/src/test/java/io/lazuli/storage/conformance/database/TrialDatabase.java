@@ -184,11 +184,6 @@ final class TrialDatabase {
         }
     }
 
-    Path openSegment(String primary) {
-        String name = asSuperuser(primary, "select pg_walfile_name(pg_current_wal_lsn())").getFirst();
-        return copy(primary).data().resolve("pg_wal").resolve(name);
-    }
-
     void deleteTableFile(String node) throws IOException {
         Files.delete(copy(node).data().resolve(asSuperuser(node, "select pg_relation_filepath('numbers')").getFirst()));
     }
