@@ -10,10 +10,13 @@ import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Takes one cancel to a server. PostgreSQL closes the connection after it has signalled the backend. */
 final class CancelCall extends ChannelInboundHandlerAdapter {
 
+    private static final Logger LOG = LoggerFactory.getLogger(CancelCall.class);
     private static final long TIMEOUT_MILLIS = 5_000;
 
     private final CompletableFuture<Boolean> settled = new CompletableFuture<>();
@@ -29,6 +32,8 @@ final class CancelCall extends ChannelInboundHandlerAdapter {
                 Connections.after(TIMEOUT_MILLIS, channel, () -> call.fail(channel, new IOException("a cancel has timed out")));
                 channel.writeAndFlush(new Packet(Packet.CANCEL_REQUEST, key).encode());
             } else {
+                LOG.info("a cancel has not reached the server on {}, so the query goes on: {}", server.node(),
+                        connected.isSuccess() ? "the tunnel has closed" : connected.cause().toString());
                 call.settled.complete(true);
             }
         });
