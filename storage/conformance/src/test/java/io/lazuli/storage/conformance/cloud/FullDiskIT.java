@@ -44,7 +44,8 @@ class FullDiskIT {
 
     private static final int DISK_MIB = 240;
     /** The reserve is a quarter of a small disk, and the ballast is a quarter of that. */
-    private static final long BALLAST_BYTES = ((long) DISK_MIB << 20) / 16;
+    private static final long RESERVE_BYTES = ((long) DISK_MIB << 20) / 4;
+    private static final long BALLAST_BYTES = RESERVE_BYTES / 4;
     private static final int MESSAGE_BYTES = 40_000;
     /** Together, so that one commit takes many. */
     private static final int MESSAGES_AT_ONCE = 16;
@@ -59,6 +60,9 @@ class FullDiskIT {
                 LazuliCloud cloud = LazuliCloud.startIn(Files.createDirectory(disk.root().resolve("cloud")), 1)) {
             QueueClient queue = queue(cloud, "node-1");
             queue.create();
+            workflowsEndOnAFullDiskAndGoOnAfterwards(cloud, disk);
+            Await.until("the warning ends", () -> warnings(cloud, "node-1").isEmpty());
+
             // The log's room comes free again after a while, so the first refusals pass.
             Await.until("the status warns", () -> {
                 fill(queue);
@@ -77,11 +81,11 @@ class FullDiskIT {
             queue.clearMessages();
             disk.empty();
             Await.until("messages are taken again", () -> takes(queue));
-
-            workflowsEndOnAFullDiskAndGoOnAfterwards(cloud, disk);
+            awaitBallast(cloud);
         }
     }
 
+    /** The cloud must hold little data. Otherwise a compaction could free more than the reserve, and end the refusals. */
     private static void workflowsEndOnAFullDiskAndGoOnAfterwards(LazuliCloud cloud, SmallDisk disk) throws IOException {
         String endpoint = cloud.workflowEndpoint("node-1");
         try (RawHub hub = new RawHub(endpoint, "full"); RawHub doomed = new RawHub(endpoint, "doomed")) {
@@ -127,8 +131,9 @@ class FullDiskIT {
 
     /** The node is paused meanwhile. Otherwise it could give up its ballast early, and the filling would take that room too. */
     private static void leaveOnlyTheBallastsRoom(LazuliCloud cloud, SmallDisk disk) throws IOException {
-        File ballast = cloud.data().resolve("node-1/store").resolve(Ballast.FILE).toFile();
-        Await.until("the ballast is made again", () -> ballast.length() == BALLAST_BYTES);
+        File ballast = awaitBallast(cloud);
+        long usedBytes = disk.root().toFile().getTotalSpace() - disk.root().toFile().getUsableSpace();
+        assertTrue(usedBytes < RESERVE_BYTES, "the node holds " + usedBytes + " bytes, so it could free its reserve");
         long pid = cloud.pid("node-1");
         cloud.pause(pid);
         try {
@@ -137,6 +142,12 @@ class FullDiskIT {
             cloud.resume(pid);
         }
         Await.until("the ballast is given up", () -> !ballast.exists());
+    }
+
+    private static File awaitBallast(LazuliCloud cloud) {
+        File ballast = cloud.data().resolve("node-1/store").resolve(Ballast.FILE).toFile();
+        Await.until("the ballast is whole", () -> ballast.length() == BALLAST_BYTES);
+        return ballast;
     }
 
     @Test
