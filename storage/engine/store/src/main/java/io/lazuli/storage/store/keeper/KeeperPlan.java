@@ -63,7 +63,7 @@ public final class KeeperPlan {
             return members.stream().anyMatch(member -> member.peer().equals(peer) && banned.contains(member.node()));
         }
 
-        private Optional<StorageMember> memberAt(RaftPeer peer) {
+        Optional<StorageMember> memberAt(RaftPeer peer) {
             return members.stream().filter(member -> member.peer().address().equals(peer.address())).findFirst();
         }
 
@@ -155,7 +155,7 @@ public final class KeeperPlan {
     }
 
     /** A leadership that some other node should have, if leaderships are uneven. Group 0 is the last choice. */
-    static Optional<Step> leadershipStep(View view) {
+    static Optional<MoveLeadership> leadershipStep(View view) {
         Map<NodeId, Integer> candidates = new HashMap<>();
         candidates(view).forEach(member -> candidates.put(member.node(), view.leaderships().getOrDefault(member.node(), 0)));
         Set<NodeId> targets = new LeadershipSpread(candidates, view.cloud().leaders(), voters(view))
@@ -165,7 +165,7 @@ public final class KeeperPlan {
                 .flatMap(status -> successors(view, status)
                         .filter(member -> targets.contains(member.node()))
                         .min(Comparator.comparingInt(member -> view.leaderships().getOrDefault(member.node(), 0)))
-                        .<Step>map(member -> new MoveLeadership(status.group(), member.peer()))
+                        .map(member -> new MoveLeadership(status.group(), member.peer()))
                         .stream())
                 .findFirst();
     }

@@ -296,9 +296,12 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
             }
             case KeeperPlan.OpenGroup open -> openEverywhere(open);
             case KeeperPlan.MarkOpen mark -> finish(mark.opened(), table.write(mark.opened()));
-            case KeeperPlan.MoveLeadership move -> finish(move,
-                    replicas.with(move.group(), raft -> raft.transferLeadership(move.target())));
+            case KeeperPlan.MoveLeadership move -> finish(move, transfer(move));
         }
+    }
+
+    private CompletionStage<Void> transfer(KeeperPlan.MoveLeadership move) {
+        return replicas.with(move.group(), raft -> raft.transferLeadership(move.target()));
     }
 
     private void finish(KeeperPlan.Step step, CompletionStage<?> work) {
@@ -321,13 +324,18 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
         }
     }
 
-    /** Moves a leadership away if they have been uneven for a while. */
+    /**
+     * Moves a leadership away if they have been uneven for a while. The target must answer a ping first. On a slow machine, a node
+     * that has just joined follows the log for many seconds before its actors keep up with their messages.
+     */
     private void balance(KeeperPlan.View view) {
         long now = clock.nanos();
-        Optional<KeeperPlan.Step> step = node.leaving() ? Optional.empty() : KeeperPlan.leadershipStep(view);
+        Optional<KeeperPlan.MoveLeadership> step = node.leaving() ? Optional.empty() : KeeperPlan.leadershipStep(view);
         if (leadershipPace.isDue(step.isPresent(), now) && busyGroups.add(step.get().group())) {
             leadershipPace.moved(now);
-            take(step.get());
+            KeeperPlan.MoveLeadership move = step.get();
+            NodeId target = view.memberAt(move.target()).orElseThrow().node();
+            finish(move, peerClient.ping(target).thenCompose(answered -> transfer(move)));
         }
     }
 

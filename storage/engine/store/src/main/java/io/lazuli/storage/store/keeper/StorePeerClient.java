@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -23,6 +24,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 final class StorePeerClient {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration PING_TIMEOUT = Duration.ofSeconds(1);
 
     private final LiveLeaderBoard board;
     private final ActorSystem<?> system;
@@ -37,6 +39,11 @@ final class StorePeerClient {
         return board.leaderOf(group)
                 .flatMap(leader -> board.keeperOf(leader.node()))
                 .map(keeper -> Asking.<Command, Reply>ask(keeper, Describe::new, TIMEOUT, system));
+    }
+
+    /** Fails unless the node answers within {@link #PING_TIMEOUT}. */
+    CompletionStage<Reply> ping(NodeId target) {
+        return ask(target, Describe::new, PING_TIMEOUT);
     }
 
     /** Has a node open an empty replica that will be added to its group. */
@@ -64,17 +71,20 @@ final class StorePeerClient {
     }
 
     private CompletionStage<Opened> open(NodeId target, int group, List<String> initialPeers, int incarnation) {
-        Optional<ActorRef<Command>> keeper = board.keeperOf(target);
-        if (keeper.isEmpty()) {
-            return CompletableFuture.failedStage(new IllegalStateException("node " + target + " has not been heard of"));
-        }
-        return Asking.<Command, Reply>ask(
-                keeper.get(), replyTo -> new OpenReplica(group, initialPeers, replyTo, incarnation), TIMEOUT, system)
+        return ask(target, replyTo -> new OpenReplica(group, initialPeers, replyTo, incarnation), TIMEOUT)
                 .thenApply(reply -> {
                     if (!(reply instanceof Opened opened) || !opened.problem().isEmpty()) {
                         throw new IllegalStateException("node " + target + " cannot open its replica: " + reply);
                     }
                     return opened;
                 });
+    }
+
+    private CompletionStage<Reply> ask(NodeId target, Function<ActorRef<Reply>, Command> request, Duration timeout) {
+        Optional<ActorRef<Command>> keeper = board.keeperOf(target);
+        if (keeper.isEmpty()) {
+            return CompletableFuture.failedStage(new IllegalStateException("node " + target + " has not been heard of"));
+        }
+        return Asking.ask(keeper.get(), request, timeout, system);
     }
 }

@@ -150,7 +150,7 @@ final class SimulatedCloud {
         boolean leadsFirst = groups.get(0).leader.equals(node);
         KeeperPlan.View view = view(node, led, leadsFirst);
         List<KeeperPlan.Step> steps = new ArrayList<>(KeeperPlan.replicaSteps(view));
-        Optional<KeeperPlan.Step> handOver = KeeperPlan.leadershipStep(view);
+        Optional<KeeperPlan.MoveLeadership> handOver = KeeperPlan.leadershipStep(view);
         LeadershipPace leadershipPace = leadershipPaces.computeIfAbsent(node, first -> new LeadershipPace(0));
         if (leadershipPace.isDue(handOver.isPresent(), tick * TICK_NANOS)) {
             leadershipPace.moved(tick * TICK_NANOS);
