@@ -325,8 +325,8 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
     }
 
     /**
-     * Moves a leadership away if they have been uneven for a while. The target must answer a ping first. On a slow machine, a node
-     * that has just joined follows the log for many seconds before its actors keep up with their messages.
+     * Moves a leadership away if they have been uneven for a while. The target must answer a ping first. On a slow machine,
+     * a node that has just joined follows the log for many seconds before its actors keep up with their messages.
      */
     private void balance(KeeperPlan.View view) {
         long now = clock.nanos();
