@@ -82,6 +82,11 @@ class FullDiskIT {
             disk.empty();
             Await.until("messages are taken again", () -> takes(queue));
             awaitBallast(cloud);
+            try (RawHub hub = new RawHub(cloud.workflowEndpoint("node-1"), "later")) {
+                hub.start("one", "flow");
+                hub.answer(hub.work().next(), RawHub.end("done"));
+                assertEquals("done", hub.finished("one").getOutput().getValue());
+            }
         }
     }
 
