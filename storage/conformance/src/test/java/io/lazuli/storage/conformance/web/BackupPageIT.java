@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Backups of a cloud in production mode, in the console, the command line and the metrics. The browser talks to node-1, which has
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Area.CONSOLE)
 @Needs(Prerequisite.CHROMIUM)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@ResourceLock(ConsoleTests.SHARED_FIELDS)
 class BackupPageIT extends ConsoleTests {
 
     private static final String SECRET = "NeverToBeShown00";

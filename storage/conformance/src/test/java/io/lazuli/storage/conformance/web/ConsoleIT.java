@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * The console in a real browser. Its tests share one browser and one cloud with an admin token, since both take long to start.
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.condition.OS;
  */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 @Needs(Prerequisite.CHROMIUM)
+@ResourceLock(ConsoleTests.SHARED_FIELDS)
 class ConsoleIT {
 
     @AutoClose

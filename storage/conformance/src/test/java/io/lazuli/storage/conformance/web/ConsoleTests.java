@@ -27,6 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 abstract class ConsoleTests {
 
     static final String TOKEN = "the-token-of-the-console-tests";
+    /** The lock of each class that calls {@link #use}, since two classes run at a time in one JVM. */
+    static final String SHARED_FIELDS = "the browser and the cloud of the console tests";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     static Chromium chromium;
