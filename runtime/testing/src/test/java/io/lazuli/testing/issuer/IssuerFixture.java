@@ -29,8 +29,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** The cloud that {@link IssuerTest} starts, and the requests of its browsers and clients. */
+/**
+ * The cloud that a subclass starts, and the requests of its browsers and clients. The subclasses share the static fields, so the
+ * inherited lock lets only one of them run at a time.
+ */
+@ResourceLock("the issuer's cloud")
 abstract class IssuerFixture {
 
     static final String PASSWORD = "grüne Äpfel & 100% Birnen";
