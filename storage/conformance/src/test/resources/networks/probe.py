@@ -133,6 +133,15 @@ def talk(host, port):
     return "ended"
 
 
+def ask_or_explain(host, port):
+    """A failure has its cause and its time, which tells what limit has ended the connection."""
+    began = time.monotonic()
+    try:
+        return ask(host, port)
+    except OSError as error:
+        return f"{type(error).__name__} after {time.monotonic() - began:.0f} s"
+
+
 def load(host, port, per_second):
     """Connects at a constant rate, however slow the answers are, until its input ends. Counts each outcome."""
     outcomes, threads = [ask(host, port)], []
@@ -141,7 +150,7 @@ def load(host, port, per_second):
     print("ready", flush=True)
     began = time.monotonic()
     while reader.is_alive():
-        threads.append(threading.Thread(target=lambda: outcomes.append(outcome("ask", host, port))))
+        threads.append(threading.Thread(target=lambda: outcomes.append(ask_or_explain(host, port))))
         threads[-1].start()
         reader.join(began + len(threads) / int(per_second) - time.monotonic())
     for thread in threads:
