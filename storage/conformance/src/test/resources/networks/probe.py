@@ -134,12 +134,12 @@ def talk(host, port):
 
 
 def ask_or_explain(host, port):
-    """A failure has its cause and its time, which tells what limit has ended the connection."""
+    """A failure names its cause and its time, rounded to 10 s. The time tells which limit has ended the connection."""
     began = time.monotonic()
     try:
         return ask(host, port)
     except OSError as error:
-        return f"{type(error).__name__} after {time.monotonic() - began:.0f} s"
+        return f"{type(error).__name__} after {round(time.monotonic() - began, -1):.0f} s"
 
 
 def load(host, port, per_second):
