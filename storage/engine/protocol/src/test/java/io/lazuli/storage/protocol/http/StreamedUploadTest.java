@@ -9,6 +9,7 @@ import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.protocol.http.StorageProtocol.PlannedRequest;
 import io.lazuli.testsupport.TestSeed;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -81,7 +82,7 @@ class StreamedUploadTest extends EchoEdgeTest {
             return body.pipeTo(part -> {
                 direct.add(part.isDirect());
                 text.append(StandardCharsets.US_ASCII.decode(part));
-                return random.nextInt(20) == 0 ? CompletableFuture.runAsync(() -> {}) : null;
+                return random.nextInt(20) == 0 ? takenInALaterTurn() : null;
             }).thenApply(done -> Reply.xml(200, ("" + text.toString().hashCode()).getBytes(StandardCharsets.UTF_8)));
         });
         List<String> bodies = new ArrayList<>();
@@ -103,6 +104,13 @@ class StreamedUploadTest extends EchoEdgeTest {
             assertEquals(String.join("", bodies).length(), reportedBytes);
             assertEquals(Set.of(true, false), direct);
         }
+    }
+
+    /** The event loop completes the future. Another thread could do so before the edge looks, and no part would wait. */
+    private static CompletionStage<Void> takenInALaterTurn() {
+        CompletableFuture<Void> taken = new CompletableFuture<>();
+        Vertx.currentContext().runOnContext(ignored -> taken.complete(null));
+        return taken;
     }
 
     @Test
