@@ -75,6 +75,7 @@
     <module>runtime/testing</module>
     <module>runtime/dist</module>
     <module>storage/conformance</module>
+    <module>runtime/system-tests</module>
     <module>runtime/bench</module>
   </modules>
 

@@ -40,7 +40,7 @@
             </target>
           </configuration>
         </execution><execution>
-          <!-- These tests run after those of storage/conformance, which lists what was skipped before. -->
+          <!-- These tests run after those of runtime/system-tests, which lists what was skipped before. -->
           <id>skipped-tests</id>
           <phase>post-integration-test</phase>
           <goals><goal>run</goal></goals>
@@ -75,7 +75,7 @@
       <properties><lazuli.packages.skip>false</lazuli.packages.skip></properties>
       <dependencies>
         <!-- Makes these tests wait for those of whole clouds, some of which measure. -->
-        <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-conformance</artifactId><version>${project.version}</version>
+        <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-system-tests</artifactId><version>${project.version}</version>
           <type>pom</type><scope>provided</scope>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
       </dependencies>

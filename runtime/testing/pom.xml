@@ -9,25 +9,12 @@
   </parent>
   <artifactId>lazuli-testing</artifactId>
   <name>Lazuli testing</name>
-  <description>A cloud of real nodes in the JVM of a test. It is no part of the distribution.</description>
+  <description>Clouds for tests, in the JVM of a test or as processes. They are no part of the distribution.</description>
 
   <dependencies>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-node</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-cli</artifactId></dependency>
-    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-database</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><version>2.1.49</version><scope>test</scope></dependency>
-    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>2.0.8</version><scope>test</scope></dependency>
-    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-test-support</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-test-support</artifactId></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId></dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-        <configuration><systemPropertyVariables>
-          <junit.jupiter.execution.parallel.mode.classes.default>${lazuli.test.class-mode}</junit.jupiter.execution.parallel.mode.classes.default>
-        </systemPropertyVariables></configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -13,127 +13,22 @@
 
   <dependencies>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-protocol</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-journal</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-database</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-node</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-testing</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.azure</groupId><artifactId>azure-data-tables</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.azure</groupId><artifactId>azure-storage-blob</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.azure</groupId><artifactId>azure-storage-queue</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.azure</groupId><artifactId>azure-storage-common</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.azure</groupId><artifactId>azure-core-http-jdk-httpclient</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-store</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.microsoft</groupId><artifactId>durabletask-client</artifactId><version>1.5.0</version><scope>test</scope></dependency>
-    <dependency><groupId>com.azure</groupId><artifactId>azure-identity</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>no.nav.security</groupId><artifactId>mock-oauth2-server</artifactId><scope>test</scope></dependency>
-    <!-- Its driver is large. It belongs in no module that the launcher builds. -->
-    <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><version>1.60.0</version><scope>test</scope></dependency>
-    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
-
-  <properties>
-    <lazuli.war-libraries>${project.build.directory}/war-libraries</lazuli.war-libraries>
-    <spring-javax.version>5.3.39</spring-javax.version>
-    <spring-jakarta.version>6.2.11</spring-jakarta.version>
-    <spring-boot.version>3.5.16</spring-boot.version>
-    <flyway.version>11.7.2</flyway.version>
-    <jersey.version>3.1.11</jersey.version>
-  </properties>
 
   <build>
     <plugins>
-      <!-- What the WARs and programs of the tests bring. These are no dependencies, because they are two versions of the same libraries. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
-        <executions><execution>
-          <id>war-libraries</id>
-          <phase>package</phase>
-          <goals><goal>copy</goal></goals>
-          <configuration>
-            <artifactItems>
-              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-aop</artifactId><version>${spring-javax.version}</version><outputDirectory>${lazuli.war-libraries}/javax</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-beans</artifactId><version>${spring-javax.version}</version><outputDirectory>${lazuli.war-libraries}/javax</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>${spring-javax.version}</version><outputDirectory>${lazuli.war-libraries}/javax</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-core</artifactId><version>${spring-javax.version}</version><outputDirectory>${lazuli.war-libraries}/javax</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-jcl</artifactId><version>${spring-javax.version}</version><outputDirectory>${lazuli.war-libraries}/javax</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-expression</artifactId><version>${spring-javax.version}</version><outputDirectory>${lazuli.war-libraries}/javax</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-web</artifactId><version>${spring-javax.version}</version><outputDirectory>${lazuli.war-libraries}/javax</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-webmvc</artifactId><version>${spring-javax.version}</version><outputDirectory>${lazuli.war-libraries}/javax</outputDirectory></artifactItem>
-              <artifactItem><groupId>javax.servlet</groupId><artifactId>jstl</artifactId><version>1.2</version><outputDirectory>${lazuli.war-libraries}/javax</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-aop</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-beans</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-core</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-jcl</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-expression</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-web</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-webmvc</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>io.micrometer</groupId><artifactId>micrometer-observation</artifactId><version>${micrometer.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>io.micrometer</groupId><artifactId>micrometer-commons</artifactId><version>${micrometer.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.glassfish.jersey.containers</groupId><artifactId>jersey-container-servlet</artifactId><version>${jersey.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.glassfish.jersey.containers</groupId><artifactId>jersey-container-servlet-core</artifactId><version>${jersey.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.glassfish.jersey.core</groupId><artifactId>jersey-common</artifactId><version>${jersey.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.glassfish.jersey.core</groupId><artifactId>jersey-server</artifactId><version>${jersey.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.glassfish.jersey.core</groupId><artifactId>jersey-client</artifactId><version>${jersey.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.glassfish.jersey.inject</groupId><artifactId>jersey-hk2</artifactId><version>${jersey.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.glassfish.hk2</groupId><artifactId>hk2-locator</artifactId><version>3.0.6</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.glassfish.hk2</groupId><artifactId>hk2-api</artifactId><version>3.0.6</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.glassfish.hk2</groupId><artifactId>hk2-utils</artifactId><version>3.0.6</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.glassfish.hk2.external</groupId><artifactId>aopalliance-repackaged</artifactId><version>3.0.6</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.javassist</groupId><artifactId>javassist</artifactId><version>3.30.2-GA</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>jakarta.ws.rs</groupId><artifactId>jakarta.ws.rs-api</artifactId><version>3.1.0</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>jakarta.validation</groupId><artifactId>jakarta.validation-api</artifactId><version>3.0.2</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>jakarta.inject</groupId><artifactId>jakarta.inject-api</artifactId><version>2.0.1</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
-              <artifactItem><groupId>com.sun.xml.ws</groupId><artifactId>jaxws-tools</artifactId><version>${metro.version}</version><outputDirectory>${lazuli.war-libraries}/wsimport</outputDirectory></artifactItem>
-              <artifactItem><groupId>com.sun.xml.bind</groupId><artifactId>jaxb-xjc</artifactId><version>4.0.5</version><outputDirectory>${lazuli.war-libraries}/wsimport</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework.boot</groupId><artifactId>spring-boot</artifactId><version>${spring-boot.version}</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId><version>${spring-boot.version}</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework.boot</groupId><artifactId>spring-boot-loader</artifactId><version>${spring-boot.version}</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-tx</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.apache.tomcat.embed</groupId><artifactId>tomcat-embed-core</artifactId><version>10.1.55</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
-              <artifactItem><groupId>jakarta.annotation</groupId><artifactId>jakarta.annotation-api</artifactId><version>2.1.1</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
-              <artifactItem><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>6.3.3</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><version>${flyway.version}</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>${flyway.version}</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
-              <artifactItem><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
-              <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
-              <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
-              <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
-            </artifactItems>
-          </configuration>
-        </execution></executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-        <configuration><systemPropertyVariables>
-          <junit.jupiter.execution.parallel.mode.classes.default>${lazuli.test.class-mode}</junit.jupiter.execution.parallel.mode.classes.default>
-        </systemPropertyVariables></configuration>
-      </plugin>
-      <!-- This module's tests are the last of a build, so it lists the skipped tests of all modules. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version>
-        <executions><execution>
-          <id>skipped-tests</id>
-          <phase>post-integration-test</phase>
-          <goals><goal>run</goal></goals>
-          <configuration><target>
-            <concat><fileset dir="${lazuli.test.skipped}" erroronmissingdir="false"/></concat>
-          </target></configuration>
-        </execution></executions>
-      </plugin>
       <!-- Tests named *IT start real clouds from the distribution, which is there from the package phase on. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
         <executions><execution>
           <goals><goal>integration-test</goal><goal>verify</goal></goals>
         </execution></executions>
-        <configuration><systemPropertyVariables>
-          <junit.jupiter.execution.parallel.mode.classes.default>${lazuli.test.class-mode}</junit.jupiter.execution.parallel.mode.classes.default>
-        </systemPropertyVariables></configuration>
       </plugin>
     </plugins>
   </build>

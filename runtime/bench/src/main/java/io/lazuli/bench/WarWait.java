@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 final class WarWait implements WaitTrial {
 
-    private static final String TESTS = "storage/conformance";
+    private static final String TESTS = "runtime/system-tests";
     private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final String JETTY_XML = """
             <!DOCTYPE Configure PUBLIC "-//Jetty//Configure//EN" "https://jetty.org/configure_10_0.dtd">
@@ -58,7 +58,7 @@ final class WarWait implements WaitTrial {
                 .filter(module -> Files.isDirectory(module.resolve("target/war-libraries"))).findFirst()
                 .orElseThrow(() -> new IOException("the libraries of the WAR are missing; run 'mvn -DskipTests package'"));
         side.servers.run("war", List.of(JAVA, "-Dbasedir=" + tests, "-cp", tests.resolve("target/test-classes").toString(),
-                "io.lazuli.storage.conformance.war.ShopWar", war.toString(), VERSION));
+                "io.lazuli.systemtest.applications.ShopWar", war.toString(), VERSION));
     }
 
     @Override

@@ -84,7 +84,8 @@ class ArchitectureTest {
     void everyModuleOfTheProductIsInALayer() {
         List<MavenModule> inLayers = modulesInLayers();
 
-        assertEquals(List.of("runtime/bench", "runtime/dist", "runtime/test-support", "runtime/testing", "storage/conformance"),
+        assertEquals(List.of("runtime/bench", "runtime/dist", "runtime/system-tests", "runtime/test-support", "runtime/testing",
+                "storage/conformance"),
                 MavenModule.all().stream().filter(module -> !inLayers.contains(module) && !module.isIn("samples"))
                         .map(MavenModule::path).sorted().toList());
     }

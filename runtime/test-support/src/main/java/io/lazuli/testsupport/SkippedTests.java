@@ -15,7 +15,7 @@ import java.util.Set;
 
 /**
  * Records the tests that lack a prerequisite, in one file for each prerequisite. All JVMs of a build write to the same files, and
- * the pom of {@code storage/conformance} prints them at the end.
+ * the pom of {@code runtime/system-tests} prints them at the end.
  */
 final class SkippedTests {
 

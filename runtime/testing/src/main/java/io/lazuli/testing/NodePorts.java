@@ -16,7 +16,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * The loopback ports of one node: a block of ports in a row. The first one is kept bound, which claims the block against other
  * clouds and JVMs, also while the node is stopped. Nobody listens on it, so it refuses connections.
  */
-final class NodePorts implements AutoCloseable {
+public final class NodePorts implements AutoCloseable {
 
     static final String HOST = "127.0.0.1";
     /** Above the ports of clouds of processes, and below those of role instances and of outgoing connections. */

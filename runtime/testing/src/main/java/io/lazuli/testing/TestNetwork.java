@@ -19,7 +19,7 @@ import org.apache.pekko.remote.transport.ThrottlerTransportAdapter;
  * The network between the nodes of a {@link TestCloud}. Raft and chunk connections go through {@link Wire}s. The cluster's
  * messages are dropped by Pekko's own stage for tests, at both ends. A node is named by its ports.
  */
-final class TestNetwork implements AutoCloseable {
+public final class TestNetwork implements AutoCloseable {
 
     private record Way(NodePorts from, NodePorts to, int port) {}
 

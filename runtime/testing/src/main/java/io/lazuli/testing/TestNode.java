@@ -23,12 +23,12 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** One node of a {@link TestCloud}: its directory, ports and clock, and the thread that runs it. */
-final class TestNode {
+public final class TestNode {
 
     private record Run(NodeRunner runner, CompletableFuture<Void> ended) {}
 
     final String id;
-    final NodePorts ports;
+    public final NodePorts ports;
     final TestClock clock;
     private final Path configFile;
     private final TestNetwork network;
@@ -42,7 +42,7 @@ final class TestNode {
      * @param first the node that founds the cloud; empty if it is this one
      * @param settings HOCON that overrides all other
      */
-    TestNode(Path directory, Optional<TestNode> first, TestNetwork network, String settings,
+    public TestNode(Path directory, Optional<TestNode> first, TestNetwork network, String settings,
             Supplier<List<Service>> services) throws IOException {
         this.id = directory.getFileName().toString();
         this.ports = NodePorts.claim();
@@ -72,7 +72,7 @@ final class TestNode {
     }
 
     /** Returns at once. Does nothing if the node runs. */
-    synchronized void start() {
+    public synchronized void start() {
         if (run.isPresent()) {
             return;
         }
@@ -98,7 +98,7 @@ final class TestNode {
     }
 
     /** @throws AssertionError if it was started and has failed */
-    synchronized boolean runs() {
+    public synchronized boolean runs() {
         if (run.isPresent() && run.get().ended().isDone()) {
             finish();
         }
@@ -106,7 +106,7 @@ final class TestNode {
     }
 
     /** Of its newest life, once that has begun. */
-    Optional<ActorSystem<?>> system() {
+    public Optional<ActorSystem<?>> system() {
         return Optional.ofNullable(system);
     }
 
@@ -114,7 +114,7 @@ final class TestNode {
         end(false);
     }
 
-    synchronized void kill() {
+    public synchronized void kill() {
         network.detach(ports);
         end(true);
     }

@@ -1,12 +1,11 @@
 package io.lazuli.storage.conformance;
 
 import io.lazuli.security.ConnectionString;
-import io.lazuli.storage.conformance.cloud.Clouds;
-import io.lazuli.storage.conformance.fault.BrokenConnections;
 import io.lazuli.storage.protocol.conformance.BlobServiceConformance;
 import io.lazuli.storage.protocol.conformance.QueueServiceConformance;
 import io.lazuli.storage.protocol.conformance.TableServiceConformance;
 import io.lazuli.testing.Cloud;
+import io.lazuli.testing.process.Clouds;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.TestSeed;
 import java.net.URI;

@@ -1,0 +1,43 @@
+package io.lazuli.systemtest.api;
+
+import io.lazuli.backup.service.BackupRoutes;
+import io.lazuli.backup.service.BackupStatus;
+import io.lazuli.backup.service.LedgerStore;
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.service.documents.Documents;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/** A ledger of backups in its stored form. Of its three plans, one has damage and one has a node that is down. */
+final class ScriptedBackups implements Documents {
+
+    private final Map<String, String> documents = new ConcurrentHashMap<>(Map.of("backup-id", "3fa85c1e", "backup-ledger", """
+            {"plans": [
+              {"plan": {"id": "nightly", "destination": "/mnt/a", "schedule": "0 3 * * *", "timeZone": "UTC", "keep": 7},
+               "nodes": ["node-1"]},
+              {"plan": {"id": "spare", "destination": "/mnt/b", "timeZone": "UTC", "keep": 7}, "nodes": ["node-2"],
+               "verification": {"endedAtMillis": 1794300000000, "generations": 2, "readBytes": 9, "damagedFiles": 1,
+                 "damages": [{"file": "packs/a.tar", "problem": "is missing", "generations": 1}], "advice": "Make a backup."}},
+              {"plan": {"id": "away", "destination": "/mnt/c", "timeZone": "UTC", "keep": 7}, "nodes": ["node-3"]}]}"""));
+
+    static BackupRoutes routes(Clock clock) {
+        LedgerStore store = new LedgerStore(new ScriptedBackups(), FormatLevel.at(FormatLevel.ACCOUNTS), "home");
+        return new BackupRoutes(
+                new BackupStatus(store, () -> Map.of("node-1", true, "node-2", true, "node-3", false), () -> true, clock));
+    }
+
+    @Override
+    public CompletionStage<Optional<String>> read(String name) {
+        return CompletableFuture.completedStage(Optional.ofNullable(documents.get(name)));
+    }
+
+    @Override
+    public CompletionStage<String> update(String name, Function<Optional<String>, String> change) {
+        return CompletableFuture.completedStage(documents.compute(name, (key, old) -> change.apply(Optional.ofNullable(old))));
+    }
+}

@@ -1,0 +1,146 @@
+package io.lazuli.systemtest.images;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.BasicAuthenticator;
+import com.sun.net.httpserver.HttpServer;
+import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
+import io.lazuli.testsupport.TestImage;
+import io.lazuli.testsupport.TestTar;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code lazuli deploy} makes of archives and compose files. The roles have no instances, so no image runs. */
+@Tag(Area.CONTAINERS)
+class ImageCommandsTest {
+
+    @AutoClose
+    private static TestCloud cloud;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void start() {
+        cloud = TestCloud.start(1, "lazuli.store.max-groups = 1");
+    }
+
+    private static TestImage image(String base, String top) {
+        return new TestImage().layer(new TestTar().file("base", base)).layer(new TestTar().file("top", top)).command("/top")
+                .set("ExposedPorts", "{\"80/tcp\":{}}").set("Volumes", "{\"/my_data\":{}}");
+    }
+
+    private static String assertSays(String line, String... parts) {
+        String said = cloud.run(Map.of(), line.split(" ")).toString();
+        assertTrue(Stream.of(parts).allMatch(said::contains), said);
+        return said;
+    }
+
+    @Test
+    void anUpdateSendsOnlyNewLayersAndKeepsPortAndOverrides() throws IOException {
+        Path file = image("shop", "1").writeArchive(folder.resolve("shop.tar"), "shop:1");
+        assertSays("deploy " + file, "exposes the port 80");
+        assertSays("deploy " + file + " --port 81 --count web=0 --user 7 -- serve -v", "sent 2 of 2", "VOLUME /my_data");
+        assertSays("deploy " + file + " --kind job", "would replace the deployment 'shop'");
+        assertSays("deploy " + file, "sent 0 of 2", "Nothing changes");
+
+        image("shop", "2").writeArchive(file, "shop:2");
+        assertSays("diff shop " + file, "shop:1", "shop:2");
+        assertEquals(81, cloud.command("deploy", file.toString(), "--json").json().at("/roles/0/image/port").asInt());
+        assertSays("config shop", "shop:2", "serve", "user");
+        assertSays("history shop", "shop:1", "shop:2");
+        assertSays("image list", "shop (v1)");
+
+        image("shop", "3").writeArchive(file, "other:1");
+        assertSays("deploy " + file, "would replace the deployment 'shop'");
+        assertFalse(assertSays("deploy " + file + " --name shop --no-volume /my_data", "sent 1 of 2").contains("VOLUME"));
+    }
+
+    @Test
+    void aComposeFileKeepsItsPublicServiceAndDropsVariablesThatHaveGone() throws IOException {
+        image("wiki", "1").writeArchive(folder.resolve("wiki.tar"));
+        Path variables = Files.writeString(folder.resolve(".env"), "FIRST=1\nSECOND=");
+        Path file = Files.writeString(folder.resolve("compose.yaml"),
+                "{name: wiki, services: {my_app: {image: ./wiki.tar, scale: 0, env_file: .env}}}");
+        assertSays("deploy " + file + " --web my_app:80 --set my-app.OWN=1", "//wiki.localhost");
+        assertSays("deploy " + file, "Nothing changes");
+        Files.writeString(variables, "_APP_ENV=got-${FIRST}");
+        Path production = Files.writeString(folder.resolve("production.env"), "FIRST=2");
+        cloud.command("deploy", file.toString(), "--env-file", production.toString());
+        assertFalse(assertSays("config wiki", "_APP_ENV", "got-2", "OWN").contains("FIRST"));
+
+        Path other = Files.createDirectory(folder.resolve("wiki")).resolve("compose.yaml");
+        assertSays("deploy " + Files.writeString(other, "services: {other: {image: ../wiki.tar}}"), "would replace");
+    }
+
+    @Test
+    @Needs(Prerequisite.BUBBLEWRAP)
+    void aSetupCreatesTheProjectOfAnArchive() throws IOException {
+        image("tool", "1").writeArchive(folder.resolve("tool.tar"));
+        Path confs = Files.createDirectories(folder.resolve("META-INF/lazuli"));
+        Files.writeString(confs.resolve("service.conf"), "name = tool, roles.work { kind = job, image = \"./tool.tar\" }");
+        Files.writeString(confs.resolve("setup.conf"), "grants = [data-granter]");
+        assertSays("deploy " + folder + " --setup --project tools", "Created the project tools", "Deployed tool");
+    }
+
+    @Test
+    void anImageIsPulledWithANamedSecretAndStaged() throws IOException {
+        Path layout = image("blog", "1").writeLayout(folder.resolve("blog"), "1");
+        assertSays("deploy " + layout + " --image 1 --port 80 --count web=0 --no-volume /my_data", "Deployed blog");
+        HttpServer registry = startRegistry(image("blog", "2"), "ada:sesame");
+        String address = "127.0.0.1:" + registry.getAddress().getPort();
+        try {
+            cloud.command("registry", "add", address, "--http");
+            cloud.command("secret", "set", "key", "--file", Files.writeString(folder.resolve("key"), "ada:sesame").toString());
+            assertSays("deploy --name blog --staged --registry-secret key --image " + address + "/blog:2",
+                    "pulled 1 of 2", "staging-blog");
+        } finally {
+            registry.stop(0);
+        }
+        assertSays("config blog", "./blog#1");
+        cloud.command("swap", "blog");
+        assertSays("config blog", "/blog:2");
+    }
+
+    private static HttpServer startRegistry(TestImage image, String login) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/v2/", exchange -> {
+            try (exchange) {
+                String digest = exchange.getRequestURI().getPath().replaceFirst(".*/", "");
+                byte[] body = image.blobs().getOrDefault(digest, image.manifest());
+                exchange.sendResponseHeaders(200, body.length);
+                exchange.getResponseBody().write(body);
+            }
+        }).setAuthenticator(new BasicAuthenticator("images") {
+            @Override
+            public boolean checkCredentials(String user, String password) {
+                return login.equals(user + ":" + password);
+            }
+        });
+        server.start();
+        return server;
+    }
+
+    @Test
+    void aFolderNamesALayoutBesideIt() throws IOException {
+        Path layout = image("task", "1").writeLayout(folder.resolve("layout"), "1");
+        Files.writeString(folder.resolve("service.conf"), "name = task, roles.work { kind = job, image = \"./layout\" }");
+        assertSays("deploy " + folder, "Deployed task");
+        Files.writeString(layout.resolve("not-packed"), "");
+        assertSays("deploy " + folder, "Nothing changes");
+    }
+}

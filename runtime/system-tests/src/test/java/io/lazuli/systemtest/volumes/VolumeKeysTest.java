@@ -1,0 +1,141 @@
+package io.lazuli.systemtest.volumes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.api.fabric.ConfigApi;
+import io.lazuli.api.fabric.Deployment.DeclaredVolume;
+import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.api.project.ProjectApi;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.Output;
+import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How volumes get into a version, through the command line. Most deployments are stopped, so that their updates are quick. */
+@Tag(Area.SNAPSHOTS)
+class VolumeKeysTest {
+
+    @AutoClose
+    private static TestCloud cloud;
+    @TempDir
+    private static Path folder;
+
+    @BeforeAll
+    static void start() throws IOException {
+        cloud = TestCloud.start(1, "lazuli.store.max-groups = 1");
+        Files.writeString(Files.createDirectories(folder.resolve("META-INF/lazuli")).resolve("service.conf"), """
+                roles.web { kind = web, command = [sleep, 3600], instances = 0 }
+                roles.work { kind = worker, command = [sleep, 3600], instances = 0 }
+                """);
+    }
+
+    @Test
+    void aFlagOutlivesDeploysAndRollbacksUntilItIsTakenAway() {
+        deploy("wiki", "");
+        run("set wiki --min-ready 0 --volume var/files");
+        run("set wiki --min-ready 0 --no-volume work.var-files");
+        run("set wiki --min-ready 0 --volume var-files,size=20G");
+        deploy("wiki", "");
+        assertEquals(Map.of("web", List.of(new DeclaredVolume("var-files", "var/files", 20L << 30))), volumes("wiki"));
+        run("set wiki --min-ready 0 web.volumes.var-files.size=30G");
+        assertTrue(run("rollback wiki --min-ready 0 --to 1").error().contains("keeps its volume 'var-files'"));
+        assertEquals(Map.of("web", List.of(new DeclaredVolume("var-files", "var/files", 30L << 30))), volumes("wiki"));
+
+        refused("is stopped", "rollback wiki --with-data");
+        refused("no volume 'other'", "set wiki --no-volume other");
+        refused("--sandbox", "set wiki --volume ~/.app");
+        refused("scale.max = 1", "scale wiki web --auto --max 3");
+        assertTrue(cloud.run("deploy", folder.toString(), "--name", "wiki", "--staged").error().contains("without --staged"));
+        assertTrue(run("set wiki --min-ready 0 --unset web.volumes.var-files").error().contains("its files stay"));
+    }
+
+    @Test
+    void requestsAtTheSameTimeCannotPassTheQuotaTogether() {
+        run("project create small --no-sandbox --max-volumes 2G");
+        List<String> names = List.of("part-0", "part-1", "part-2", "part-3");
+        names.forEach(name -> deploy(name, "--project small --volume data,size=1G"));
+        List<Integer> statuses = names.stream().map(name -> CompletableFuture.supplyAsync(
+                        () -> cloud.http("node-1", "POST", "/api/v1/deployments/" + name + "/scale", "{\"work\": 1}"),
+                        Thread::startVirtualThread)).toList()
+                .stream().map(answer -> answer.join().statusCode()).toList();
+
+        assertEquals(List.of(200, 200, 409, 409), statuses.stream().sorted().toList());
+        assertEquals(new ProjectApi.Quota(2_048, 2_048),
+                cloud.admin().call(ProjectApi.SHOW, new ProjectApi.OfProject("small")).volumesMib());
+        refused("may have 2048 MiB of volumes", "set " + names.get(statuses.indexOf(200)) + " --volume data,size=2G");
+    }
+
+    @Test
+    @Needs(Prerequisite.BUBBLEWRAP)
+    void aVolumeOutsideThePackageKeepsItsSandbox() {
+        run("project create boxed --no-network");
+        deploy("flows", "--project boxed --volume ~/.flows");
+        refused("first update, move or remove flows", "project set boxed --no-sandbox");
+        assertTrue(cloud.http("node-1", "POST", "/api/v1/deployments/flows/move?to=default", "").body().contains("a sandbox"));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aRollbackNamesTheEarlierDataAndReturnsToItOnRequest(@TempDir Path diary) throws IOException {
+        Files.writeString(diary.resolve("Procfile"), "worker: sh run.sh");
+        Files.writeString(diary.resolve("run.sh"), """
+                [ "$WORD" != bad ] || exit 1
+                echo "$WORD" >> data/words
+                echo has $(cat data/words).
+                exec sleep 3600
+                """);
+        assertTrue(cloud.command("deploy", diary.toString(), "--name=diary", "--volume=data", "--set=WORD=a", "--min-ready=0")
+                .text().contains("Instances share nothing"));
+        awaitWords("a");
+        run("set diary --min-ready 0 WORD=b");
+        awaitWords("a b");
+        String restore = "lazuli volume restore diary/worker/0/data --snapshot ";
+        assertTrue(run("rollback diary --min-ready 0").error().contains(restore));
+        awaitWords("a b a");
+        run("rollback diary --min-ready 0 --to 1 --with-data");
+        awaitWords("a a");
+        refused(restore, "set diary WORD=bad");
+    }
+
+    private static void awaitWords(String words) {
+        Await.until("the volume has " + words, () -> cloud.run("logs", "diary/worker/0").text().contains("has " + words + "."));
+    }
+
+    private static Map<String, List<DeclaredVolume>> volumes(String name) {
+        return cloud.admin().call(ConfigApi.SHOW, new OfDeployment(name)).volumes();
+    }
+
+    private static void deploy(String name, String options) {
+        cloud.command(Stream.concat(Stream.of("deploy", folder.toString(), "--no-wait"),
+                Stream.of(("--name " + name + " " + options).split(" "))).toArray(String[]::new));
+        run("stop " + name);
+    }
+
+    private static Output run(String line) {
+        return cloud.command(line.split(" "));
+    }
+
+    private static void refused(String cause, String line) {
+        Output output = cloud.run(line.split(" "));
+        assertNotEquals(0, output.status());
+        assertTrue(output.error().contains(cause), output.error());
+    }
+}
