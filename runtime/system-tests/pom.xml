@@ -34,7 +34,8 @@
     <dependency><groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><version>2.1.49</version><scope>test</scope></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>2.0.8</version><scope>test</scope></dependency>
     <!-- Makes these tests wait for those of Azure's protocol, so that no more than two classes run at a time. -->
-    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-conformance</artifactId><type>pom</type><scope>test</scope>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-conformance</artifactId><version>${project.version}</version>
+      <type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
   </dependencies>
 

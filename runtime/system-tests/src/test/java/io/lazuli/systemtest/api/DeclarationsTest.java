@@ -20,6 +20,7 @@ import io.lazuli.api.volume.VolumeApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.net.listen.Listeners;
 import io.lazuli.systemtest.services.ContractNode;
+import io.lazuli.testsupport.Fixtures;
 import io.swagger.v3.oas.models.SpecVersion;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import io.swagger.v3.parser.core.models.ParseOptions;
@@ -49,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** What the endpoints declare is true, and the OpenAPI document says the same. */
-@ExtendWith(ContractNode.class)
+@ExtendWith(Fixtures.class)
 @ResourceLock(ContractNode.LOCK)
 @Order(1)
 class DeclarationsTest {
@@ -87,8 +88,8 @@ class DeclarationsTest {
 
     /** If this fails after a service has got routes, add them to {@link ScriptedCloud}. */
     @Test
-    void aRealNodeServesTheSameEndpoints() {
-        JsonNode served = ApiJson.tree(ContractNode.cloud().http("node-1", "GET", ServerApi.OPENAPI.path(), "").body());
+    void aRealNodeServesTheSameEndpoints(ContractNode node) {
+        JsonNode served = ApiJson.tree(node.cloud().http("node-1", "GET", ServerApi.OPENAPI.path(), "").body());
         served.withObjectProperty("paths").remove(ContractNode.TOY_ROUTE);
         assertEquals(document.get("paths").propertyStream().map(Map.Entry::getKey).toList(),
                 served.get("paths").propertyStream().map(Map.Entry::getKey).toList());

@@ -10,6 +10,7 @@ import io.lazuli.systemtest.api.Right.Column;
 import io.lazuli.systemtest.services.ContractNode;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Fixtures;
 import io.lazuli.testsupport.Prerequisite;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -46,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Walks every route of a real node with every kind of token, against the table {@code rights.txt}. */
-@ExtendWith(ContractNode.class)
+@ExtendWith(Fixtures.class)
 @ResourceLock(ContractNode.LOCK)
 @Order(3)
 class RightsTest {
@@ -98,8 +99,8 @@ class RightsTest {
     private record Reply(int status, String body) {}
 
     @BeforeAll
-    static void start(@TempDir Path packages) throws IOException {
-        cloud = ContractNode.cloud();
+    static void start(ContractNode node, @TempDir Path packages) throws IOException {
+        cloud = node.cloud();
         address = cloud.adminEndpoint(NODE);
         for (String color : COLORS) {
             furnish(color, packages.resolve(color + ".zip"));
@@ -134,8 +135,8 @@ class RightsTest {
 
     /** The walk has told the node that it stops. */
     @AfterAll
-    static void discardTheNode() {
-        ContractNode.discard();
+    static void closeTheNode(ContractNode node) {
+        node.close();
     }
 
     @Test

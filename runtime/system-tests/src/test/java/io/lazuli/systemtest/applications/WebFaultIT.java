@@ -18,6 +18,7 @@ import io.lazuli.systemtest.support.SharedCloud;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.process.LazuliCloud;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Fixtures;
 import io.lazuli.testsupport.LongForm;
 import io.vertx.core.http.HttpMethod;
 import java.net.URI;
@@ -35,6 +36,7 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -44,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Order(2)
 @Tag(Area.WEB)
+@ExtendWith(Fixtures.class)
 class WebFaultIT {
 
     private static final String RATE = "lazuli.fault.webRequestsPerSecond";
@@ -56,10 +59,12 @@ class WebFaultIT {
     private AdminClient admin;
     private String gateway;
 
+    private final SharedCloud sharedCloud = Fixtures.get(SharedCloud.Everyday.class);
+
     @Test
     void webRolesAnswerWhateverStopsOrDies(@TempDir Path files) throws Exception {
         String jar = EchoRole.writePackage(files.resolve("echo.jar")).toString();
-        try (LazuliCloud started = SharedCloud.EVERYDAY.take()) {
+        try (LazuliCloud started = sharedCloud.take()) {
             cloud = started;
             cloud.keepLogs();
             admin = cloud.admin();
@@ -76,7 +81,7 @@ class WebFaultIT {
             deaths();
             assertEquals(List.of(), problems);
             Await.until("the deployment is removed", () -> cloud.run("rm", "echo").status() == 0);
-            SharedCloud.EVERYDAY.handOn(cloud);
+            sharedCloud.handOn(cloud);
         }
     }
 

@@ -14,6 +14,7 @@ import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.process.LazuliCloud;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Fixtures;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -39,11 +41,14 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Order(1)
 @Tag(Area.COMMANDS)
+@ExtendWith(Fixtures.class)
 class CommandLineIT {
+
+    private final SharedCloud sharedCloud = Fixtures.get(SharedCloud.Everyday.class);
 
     @Test
     void aUserStartsUsesBreaksAndStopsACloud(@TempDir Path files) throws IOException, InterruptedException {
-        LazuliCloud cloud = SharedCloud.EVERYDAY.take();
+        LazuliCloud cloud = sharedCloud.take();
         try (cloud) {
             cloud.keepLogs();
             statusNamesEveryNodeAndGroup(cloud);
@@ -58,7 +63,7 @@ class CommandLineIT {
             wrongUseIsRefusedInOneLine(cloud);
             aRunningCloudIsLeftAloneAndAKilledNodeStartsAgain(cloud);
             downStopsItWholeAndUpFindsTheDataAgain(cloud);
-            SharedCloud.EVERYDAY.handOn(cloud);
+            sharedCloud.handOn(cloud);
         }
     }
 

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Page;
-import io.lazuli.systemtest.support.Chromium;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
@@ -23,7 +22,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -31,7 +29,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Backups of a cloud in production mode, in the console, the command line and the metrics. The browser talks to node-1, which has
@@ -40,28 +37,22 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Tag(Area.CONSOLE)
 @Needs(Prerequisite.CHROMIUM)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@ResourceLock(ConsoleTests.SHARED_FIELDS)
 class BackupPageIT extends ConsoleTests {
 
     private static final String SECRET = "NeverToBeShown00";
     private static final String KEY = Base64.getEncoder().encodeToString(new byte[64]);
     private static final String OVERDUE = "Your data have no recent backup.";
 
-    @AutoClose
-    private static Chromium browser;
-    @AutoClose
     private static TestCloud nodes;
     @TempDir
     static Path folder;
 
     @BeforeAll
-    static void start() {
-        browser = Chromium.launch();
-        nodes = TestCloud.start(1, """
+    static void start(ConsoleFixture console) {
+        nodes = console.replaceCloud(() -> TestCloud.start(1, """
                 lazuli { mode = production, store.max-groups = 1, admin.token = %s, tls.nodes = off }
                 lazuli.accounts = [{ name = office, key1 = "%s" }]
-                """.formatted(TOKEN, KEY));
-        use(browser, nodes);
+                """.formatted(TOKEN, KEY)));
     }
 
     @Test
@@ -193,7 +184,7 @@ class BackupPageIT extends ConsoleTests {
                 .toList();
     }
 
-    private static void awaitMetric(String start) {
+    private void awaitMetric(String start) {
         Await.until("the metrics have " + start, () -> nodes.admin().metrics(origin).join().orElse("").contains("\n" + start));
     }
 

@@ -1,13 +1,11 @@
 package io.lazuli.systemtest.console;
 
-import io.lazuli.systemtest.support.Chromium;
-import io.lazuli.testing.Cloud;
 import io.lazuli.testing.process.LazuliCloud;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Fixtures;
 import io.lazuli.testsupport.LongForm;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
@@ -16,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * The console in a real browser. Its tests share one browser and one cloud with an admin token, since both take long to start.
@@ -25,30 +23,19 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 @Needs(Prerequisite.CHROMIUM)
-@ResourceLock(ConsoleTests.SHARED_FIELDS)
+@ExtendWith(Fixtures.class)
 class ConsoleIT {
 
-    @AutoClose
-    private static Chromium chromium;
-    @AutoClose
-    private static Cloud cloud;
-
     @BeforeAll
-    static void start() {
-        chromium = Chromium.launch();
-        useCloudOf(LongForm.choose(1, 3));
+    static void start(ConsoleFixture console) {
+        useCloudOf(console, LongForm.choose(1, 3));
     }
 
-    private static void useCloudOf(int usualNodes) {
+    private static void useCloudOf(ConsoleFixture console, int usualNodes) {
         int nodes = Integer.getInteger("lazuli.console.nodes", usualNodes);
-        if (cloud != null) {
-            if (cloud.nodeIds().size() == nodes) {
-                return;
-            }
-            cloud.close();
+        if (!console.hasCloudOf(nodes)) {
+            console.replaceCloud(() -> LazuliCloud.startWithToken(nodes, ConsoleTests.TOKEN, ""));
         }
-        cloud = LazuliCloud.startWithToken(nodes, ConsoleTests.TOKEN, "");
-        ConsoleTests.use(chromium, cloud);
     }
 
     @Nested
@@ -153,8 +140,8 @@ class ConsoleIT {
     class Watching extends WatchingTests {
 
         @BeforeAll
-        static void useThreeNodes() {
-            useCloudOf(3);
+        static void useThreeNodes(ConsoleFixture console) {
+            useCloudOf(console, 3);
         }
     }
 
@@ -165,8 +152,8 @@ class ConsoleIT {
     class LostNode extends LostNodeTests {
 
         @BeforeAll
-        static void useThreeNodes() {
-            useCloudOf(3);
+        static void useThreeNodes(ConsoleFixture console) {
+            useCloudOf(console, 3);
         }
     }
 }

@@ -14,40 +14,34 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.RequestOptions;
 import io.lazuli.systemtest.support.Chromium;
 import io.lazuli.testing.Cloud;
+import io.lazuli.testsupport.Fixtures;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * The base of the test classes that {@link ConsoleIT} runs. Each test gets a new page that is signed in. It fails if the page
  * has an uncaught error, breaks its content security policy or asks another host. The cloud is shared: use names of your own.
  */
+@ExtendWith(Fixtures.class)
 abstract class ConsoleTests {
 
     static final String TOKEN = "the-token-of-the-console-tests";
-    /** The lock of each class that calls {@link #use}, since two classes run at a time in one JVM. */
-    static final String SHARED_FIELDS = "the browser and the cloud of the console tests";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    static Chromium chromium;
-    static Cloud cloud;
+    final Chromium chromium = Fixtures.get(ConsoleFixture.class).chromium();
+    final Cloud cloud = Fixtures.get(ConsoleFixture.class).cloud();
     /** The first node's console, without a slash at the end. */
-    static String origin;
+    final String origin = cloud.adminEndpoint("node-1");
     /** For Azure SDKs, to the development account on the first node. */
-    static String connectionString;
+    final String connectionString = cloud.connectionString("node-1");
 
     Page page;
     final List<String> complaints = new ArrayList<>();
-
-    static void use(Chromium browser, Cloud running) {
-        chromium = browser;
-        cloud = running;
-        origin = running.adminEndpoint("node-1");
-        connectionString = running.connectionString("node-1");
-    }
 
     @BeforeEach
     final void signInOnANewPage() {

@@ -97,7 +97,7 @@ abstract class DatabaseTests extends ConsoleTests {
         cloud.command("database", "delete", name, "--yes", "--purge");
     }
 
-    private static String sql(String database, String statement) {
+    private String sql(String database, String statement) {
         return cloud.command("database", "query", database, statement, "--csv").text();
     }
 

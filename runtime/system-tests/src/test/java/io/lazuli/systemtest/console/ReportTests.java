@@ -9,6 +9,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import io.lazuli.testing.Await;
+import io.lazuli.testing.Cloud;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,8 @@ abstract class ReportTests extends ConsoleTests {
     private static final int REFRESH_SECONDS = 3600;
 
     @BeforeAll
-    static void createTheShop() {
+    static void createTheShop(ConsoleFixture console) {
+        Cloud cloud = console.cloud();
         cloud.command("database", "create", "shop");
         cloud.command("database", "query", "shop", """
                 create table "<b>a/b ""c""\" (id bigint primary key, note text, total numeric, placed timestamptz);
@@ -45,8 +47,8 @@ abstract class ReportTests extends ConsoleTests {
     }
 
     @AfterAll
-    static void deleteTheShop() {
-        cloud.command("database", "delete", "shop", "--yes", "--purge");
+    static void deleteTheShop(ConsoleFixture console) {
+        console.cloud().command("database", "delete", "shop", "--yes", "--purge");
     }
 
     @Test

@@ -229,11 +229,11 @@ abstract class TableTests extends ConsoleTests {
                 .setHeader("Accept", "application/json;odata=minimalmetadata");
     }
 
-    private static TableClient client(String name) {
+    private TableClient client(String name) {
         return new TableClientBuilder().connectionString(connectionString).tableName(name).buildClient();
     }
 
-    private static TableClient create(String name) {
+    private TableClient create(String name) {
         TableClient table = client(name);
         table.createTable();
         return table;

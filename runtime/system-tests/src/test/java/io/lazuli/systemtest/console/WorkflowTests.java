@@ -225,7 +225,7 @@ abstract class WorkflowTests extends ConsoleTests {
         return page.locator(".timeline > li").filter(new Locator.FilterOptions().setHasText(name));
     }
 
-    private static DurableTaskGrpcWorker orderWorker() {
+    private DurableTaskGrpcWorker orderWorker() {
         AtomicInteger charges = new AtomicInteger();
         TaskOptions retries = new TaskOptions(new RetryPolicy(3, Duration.ofMillis(20)));
         return new DurableTaskGrpcWorkerBuilder().port(URI.create(cloud.workflowEndpoint("node-1")).getPort())

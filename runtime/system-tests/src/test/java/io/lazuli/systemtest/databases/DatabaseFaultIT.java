@@ -18,6 +18,7 @@ import io.lazuli.testing.process.NamespaceNetwork;
 import io.lazuli.testing.process.NodeNetwork;
 import io.lazuli.testing.process.PowerDisk;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Fixtures;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
 import io.lazuli.testsupport.TestSeed;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Each acknowledged commit survives the faults of node processes and their machines, and each past second can be restored.
@@ -53,6 +55,7 @@ import org.junit.jupiter.api.condition.OS;
 @Needs(Prerequisite.POSTGRESQL)
 @EnabledOnOs(OS.LINUX)
 @Tag(Area.PROMISES)
+@ExtendWith(Fixtures.class)
 class DatabaseFaultIT {
 
     private static final String FULL_PLAN = "kill-server:20,kill-node:20,pause-node:20,pause-machine:20,partition:20,"
@@ -70,9 +73,11 @@ class DatabaseFaultIT {
             |---|---|---|---|---|
             """);
 
+    private final SharedCloud sharedCloud = Fixtures.get(SharedCloud.Everyday.class);
+
     @Test
     void killedNodesLoseNoCommitAndNoPastSecondLeaveNoOrphanAndHinderNoCreation() throws SQLException {
-        try (LazuliCloud cloud = SharedCloud.EVERYDAY.take()) {
+        try (LazuliCloud cloud = sharedCloud.take()) {
             cloud.keepLogs();
             List<String> nodes = cloud.nodeIds();
             TrialDatabase database = TrialDatabase.create(cloud);
@@ -114,7 +119,7 @@ class DatabaseFaultIT {
             cloud.command("database", "delete", "meanwhile", "--purge", "--yes");
             database.command("delete", "--purge", "--yes");
             Await.until("its servers have ended", () -> DatabaseProcesses.in(cloud.data()).isEmpty());
-            SharedCloud.EVERYDAY.handOn(cloud);
+            sharedCloud.handOn(cloud);
         }
     }
 

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.extension.TestWatcher;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 @Needs(Prerequisite.NODE_JS)
 @Tag(Area.GATEWAY)
+@Isolated("h2load takes all that the gateway gives.")
 class GatewayClientsIT {
 
     private static final Path SCRIPTS = Path.of("js/gateway").toAbsolutePath();

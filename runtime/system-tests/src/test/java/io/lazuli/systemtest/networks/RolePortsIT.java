@@ -27,6 +27,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Private and public ports on three nodes with TLS. The deployment {@code shop} has Redis, and a web role on each node. */
 @Tag(Area.NETWORKS)
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
         Prerequisite.REDIS})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Isolated("Its bursts of connections load the machine.")
 class RolePortsIT {
 
     private static final String SHOP = "shop";

@@ -13,6 +13,7 @@ import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.process.LazuliCloud;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Fixtures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * A cloud is founded once, and the cloud in a directory is the one that is there, whatever became of a node's disk or
@@ -29,14 +31,17 @@ import org.junit.jupiter.api.Test;
  */
 @Order(4)
 @Tag(Area.RECOVERY)
+@ExtendWith(Fixtures.class)
 class CloudDirectoryIT {
 
     private static final long PATIENCE_SECONDS = 120;
     private static final String QUEUE = "parcels";
 
+    private final SharedCloud sharedCloud = Fixtures.get(SharedCloud.Everyday.class);
+
     @Test
     void aNodeWhoseDiskWasReplacedWaitsForThoseThatHaveTheData() throws IOException, InterruptedException {
-        try (LazuliCloud cloud = SharedCloud.EVERYDAY.take()) {
+        try (LazuliCloud cloud = sharedCloud.take()) {
             cloud.keepLogs();
             cloud.command("queue", "create", QUEUE);
             cloud.command("queue", "put", QUEUE, "kept");
@@ -60,7 +65,7 @@ class CloudDirectoryIT {
             cloud.awaitWhole();
             assertTrue(cloud.command("queue", "peek", QUEUE).text().contains("kept"));
             assertTrue(first.resolve("store").toFile().isDirectory());
-            SharedCloud.EVERYDAY.handOn(cloud);
+            sharedCloud.handOn(cloud);
         }
     }
 

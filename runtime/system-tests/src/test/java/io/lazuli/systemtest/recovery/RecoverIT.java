@@ -23,6 +23,7 @@ import io.lazuli.systemtest.workflows.RawHub;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.process.LazuliCloud;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Fixtures;
 import io.lazuli.testsupport.LongForm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,12 +46,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two of three disks are lost, one after the other and under load. The third makes a new cloud: with the shipped launcher. */
 @Order(12)
 @Tag(Area.RECOVERY)
+@ExtendWith(Fixtures.class)
 class RecoverIT {
 
     private static final long PATIENCE_MILLIS = 600_000;
@@ -65,9 +68,11 @@ class RecoverIT {
     /** As {@code KIND/ITEM/NUMBER}. */
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
 
+    private final SharedCloud sharedCloud = Fixtures.get(SharedCloud.Mending.class);
+
     @Test
     void theLastDiskHasAllThatWasAcknowledgedAndGrowsToThreeNodesAgain() throws Exception {
-        try (LazuliCloud lost = SharedCloud.MENDING.take()) {
+        try (LazuliCloud lost = sharedCloud.take()) {
             lost.keepLogs();
             recover(lost, writeAndKill(lost));
             lost.deleteLogs();
@@ -88,7 +93,7 @@ class RecoverIT {
         long recoverMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
         assertEquals(before, digests(survivor));
 
-        try (LazuliCloud cloud = new LazuliCloud(target, 1, SharedCloud.MENDING.nodeOptions())) {
+        try (LazuliCloud cloud = new LazuliCloud(target, 1, sharedCloud.nodeOptions())) {
             cloud.keepLogs();
             cloud.up();
             long servesMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);

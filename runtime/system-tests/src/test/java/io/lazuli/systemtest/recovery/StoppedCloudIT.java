@@ -11,6 +11,7 @@ import io.lazuli.cli.local.Processes;
 import io.lazuli.systemtest.support.SharedCloud;
 import io.lazuli.testing.process.LazuliCloud;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Fixtures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,11 +25,13 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One cloud of three real nodes comes back from a power cut, from damaged small files, and at other addresses. */
 @Order(5)
 @Tag(Area.RECOVERY)
+@ExtendWith(Fixtures.class)
 class StoppedCloudIT {
 
     private static final long PATIENCE_MILLIS = 180_000;
@@ -41,9 +44,11 @@ class StoppedCloudIT {
     private Path files;
     private LazuliCloud cloud;
 
+    private final SharedCloud sharedCloud = Fixtures.get(SharedCloud.Everyday.class);
+
     @Test
     void aStoppedCloudSaysWhatItWaitsForAndKeepsAllCopiesAtOtherAddresses() throws IOException {
-        try (LazuliCloud started = SharedCloud.EVERYDAY.take()) {
+        try (LazuliCloud started = sharedCloud.take()) {
             cloud = started;
             cloud.keepLogs();
             byte[] blob = new byte[BLOB_BYTES];

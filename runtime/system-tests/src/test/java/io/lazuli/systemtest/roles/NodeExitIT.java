@@ -11,6 +11,7 @@ import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.process.LazuliCloud;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Fixtures;
 import io.lazuli.testsupport.LongForm;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -28,16 +30,19 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Order(3)
 @Tag(Area.COMMANDS)
+@ExtendWith(Fixtures.class)
 class NodeExitIT {
 
     private static final String FAULTY = "faulty/worker/0";
+
+    private final SharedCloud sharedCloud = Fixtures.get(SharedCloud.Everyday.class);
 
     @Test
     void anInstanceThatCallsExitEndsTwoNodesAtMostAndIsBlamedForNoOther(@TempDir Path files) throws Exception {
         Path jar = ExitingWorker.writePackage(files.resolve("exiting.jar"));
         Path faulty = Files.createDirectory(files.resolve("faulty"));
         Path steady = Files.createDirectory(files.resolve("steady"));
-        try (LazuliCloud cloud = SharedCloud.EVERYDAY.take()) {
+        try (LazuliCloud cloud = sharedCloud.take()) {
             cloud.keepLogs();
             cloud.command("deploy", jar.toString(), "--name", "faulty", "--set", "worker.directory=" + faulty);
             cloud.command("deploy", jar.toString(), "--name", "steady", "--set", "worker.directory=" + steady);
@@ -71,7 +76,7 @@ class NodeExitIT {
             assertEquals(2, ExitingWorker.exits(faulty).size(), "it ran nowhere in the meantime");
             cloud.command("rm", "faulty");
             cloud.command("rm", "steady");
-            SharedCloud.EVERYDAY.handOn(cloud);
+            sharedCloud.handOn(cloud);
         }
     }
 

@@ -39,6 +39,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * A queue role and a web role follow bursts from zero and back on three nodes, also while the controller's node is killed. No
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dlazuli.fault.bursts=wake,bill,kill-web,kill-worker} chooses the steps of the long form.
  */
 @Tag(Area.ROLES)
+@Isolated("Its bursts start many instances at once.")
 class ScalingIT {
     private static final int NODES = 3;
     private static final int MAX_WORKERS = 20;

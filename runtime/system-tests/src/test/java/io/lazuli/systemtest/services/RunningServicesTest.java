@@ -37,6 +37,7 @@ import io.lazuli.testing.Await;
 import io.lazuli.testing.CommandLine;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Fixtures;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
@@ -63,7 +64,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** What the services of a real node store, held against what they declare. The node has the {@link ToyService} too. */
-@ExtendWith(ContractNode.class)
+@ExtendWith(Fixtures.class)
 @ResourceLock(ContractNode.LOCK)
 @Order(2)
 class RunningServicesTest {
@@ -72,11 +73,11 @@ class RunningServicesTest {
     private static final String DOOMED = "doomed";
     private static final String DOOMED_ACCOUNT = "leaving";
 
-    private static final ToyService TOY = ContractNode.TOY;
-    private static final List<RowKind> KINDS = Stream.concat(Services.all().stream(), Stream.of(TOY))
+    private static final List<RowKind> KINDS = Stream.concat(Services.all().stream(), Stream.of(new ToyService()))
             .flatMap(service -> service.describe().rows().stream()).toList();
 
     private static TestCloud cloud;
+    private static ToyService toy;
 
     public static final class Reader implements QueueRole {
         @Override
@@ -84,8 +85,9 @@ class RunningServicesTest {
     }
 
     @BeforeAll
-    static void start() {
-        cloud = ContractNode.cloud();
+    static void start(ContractNode node) {
+        toy = node.toy;
+        cloud = node.cloud();
     }
 
     @Test
@@ -196,7 +198,7 @@ class RunningServicesTest {
         requireDeclared(partitions());
         cloud.command("database", "delete", "ledger", "--yes");
         Await.until("the catalog is empty",
-                () -> Catalog.of(Blocking.await(TOY.node().documents().read(Catalog.DOCUMENT))).entries().isEmpty());
+                () -> Catalog.of(Blocking.await(toy.node().documents().read(Catalog.DOCUMENT))).entries().isEmpty());
         requireDeclared(partitions());
     }
 
@@ -235,9 +237,9 @@ class RunningServicesTest {
         setMotto(DOOMED_ACCOUNT, DOOMED);
         Dav.ofNewUser(cloud, "locker", "blob-data-contributor", "account/" + DOOMED_ACCOUNT)
                 .lock(DOOMED_ACCOUNT + "/" + DOOMED + "/" + DOOMED);
-        Blocking.await(TOY.node().require(Hubs.class).creatingClient(new HubName(DOOMED_ACCOUNT, DOOMED))
+        Blocking.await(toy.node().require(Hubs.class).creatingClient(new HubName(DOOMED_ACCOUNT, DOOMED))
                 .start(DOOMED, Started.newBuilder().setName(DOOMED).build(), List.of()));
-        Partitions.Services storage = TOY.node().require(Partitions.Services.class);
+        Partitions.Services storage = toy.node().require(Partitions.Services.class);
         Blocking.await(storage.tables().createTable(DOOMED_ACCOUNT, DOOMED));
         Blocking.await(storage.tables().write(DOOMED_ACCOUNT, DOOMED, List.of(new EntityWrite(
                 EntityWrite.Kind.INSERT, new EntityKey(DOOMED, ""), EntityProperties.encode(Map.of()),
@@ -275,6 +277,6 @@ class RunningServicesTest {
     }
 
     private static RowStore rows() {
-        return TOY.node().rows();
+        return toy.node().rows();
     }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Area.ACCOUNTS)
 class DrivePagesTest {
 
-    private static final String PASSWORD = IssuerFixture.PASSWORD;
+    private static final String PASSWORD = IssuerTests.PASSWORD;
     private static final Pattern DEVICE_PASSWORD = Pattern.compile("id=\"password\">([a-z-]+)<");
 
     @AutoClose

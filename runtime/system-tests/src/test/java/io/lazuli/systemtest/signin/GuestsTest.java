@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.identity.InvitationApi;
-import io.lazuli.api.identity.IssuerApi;
 import io.lazuli.api.identity.MailApi;
 import io.lazuli.api.identity.UserApi;
 import io.lazuli.api.project.ProjectApi;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,33 +32,24 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Invitations into the project {@code office}, which Olga owns. It has the application {@code wiki}, but not {@code shop}. */
 @Tag(Area.ACCOUNTS)
-class GuestsTest extends IssuerFixture {
+class GuestsTest extends IssuerTests {
 
     private static final String ENDED = "was used or withdrawn";
 
     @TempDir
     private static Path files;
     @AutoClose
-    private static MailServer mails;
-    private static FormBrowser olga;
+    private MailServer mails;
+    private FormBrowser olga;
 
     @BeforeAll
-    static void start() throws IOException {
+    void start() throws IOException {
         mails = new MailServer();
-        cloud = newCloud();
-        admin = cloud.admin();
-        issuer = admin.call(IssuerApi.ISSUER);
-        discovery = get(issuer.issuer() + "/.well-known/openid-configuration");
         cloud.command("project", "create", "office", "--no-sandbox", "--no-network");
         Files.writeString(files.resolve("index.html"), "hello");
         deploy("wiki", "office");
         deploy("shop", "default");
         olga = owner("olga");
-    }
-
-    @AfterAll
-    static void stop() {
-        cloud.close();
     }
 
     @BeforeEach
@@ -208,58 +197,54 @@ class GuestsTest extends IssuerFixture {
     void aGuestComesBackFromABackupAsAGuest(@TempDir Path backup) {
         guest("fay@example.org");
         cloud.command("backup", backup.toString());
-        try (TestCloud fresh = newCloud()) {
+        try (TestCloud fresh = TestCloud.start(1, "lazuli.store.max-groups = 1")) {
             fresh.command("restore", backup.toString(), "--except", "deployment:wiki,deployment:shop");
             assertTrue(fresh.admin().call(InvitationApi.PEOPLE, new ProjectApi.OfProject("office")).admissions().stream()
                     .anyMatch(admission -> admission.user().equals("fay@example.org") && admission.guest()));
         }
     }
 
-    private static TestCloud newCloud() {
-        return TestCloud.start(1, "lazuli.store.max-groups = 1");
-    }
-
-    private static void deploy(String name, String project, String... more) {
+    private void deploy(String name, String project, String... more) {
         cloud.command(Stream.concat(Stream.of("deploy", files.toString(), "--name", name, "--project", project,
                 "--sign-in", "required"), Stream.of(more)).toArray(String[]::new));
     }
 
-    private static FormBrowser owner(String name) {
+    private FormBrowser owner(String name) {
         FormBrowser browser = signedIn(name);
         cloud.command("grant", "user/" + name, "owner", "--scope", "project/office");
         return browser;
     }
 
-    private static FormBrowser propose(FormBrowser inviter, String deployment, String mailAndMore) {
+    private FormBrowser propose(FormBrowser inviter, String deployment, String mailAndMore) {
         return inviter.open(site(deployment).redirectOf("/.auth/invite?mail=" + mailAndMore));
     }
 
-    private static String invite(String address) {
+    private String invite(String address) {
         assertFalse(output("project", "invite", "office", address, "--json").contains("token="));
         return linkTo(address);
     }
 
-    private static FormBrowser guest(String address) {
+    private FormBrowser guest(String address) {
         return join(new FormBrowser().open(invite(address))).shows("Invitation accepted");
     }
 
-    private static FormBrowser join(FormBrowser browser) {
+    private FormBrowser join(FormBrowser browser) {
         return browser.submit("name", "A Guest", "password", PASSWORD, "again", PASSWORD);
     }
 
-    private static String linkTo(String address) {
+    private String linkTo(String address) {
         return MailServer.linkIn(mails.awaitMailTo(address));
     }
 
-    private static UserApi.User userNamed(String name) {
+    private UserApi.User userNamed(String name) {
         return admin.call(UserApi.USER, new UserApi.OfName(name));
     }
 
-    private static GatewaySite site(String deployment) {
+    private GatewaySite site(String deployment) {
         return new GatewaySite(cloud, deployment);
     }
 
-    private static String output(String... arguments) {
+    private String output(String... arguments) {
         return cloud.command(arguments).text();
     }
 }

@@ -12,7 +12,6 @@ import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import io.lazuli.api.Empty;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.identity.IssuerApi;
 import io.lazuli.api.identity.UserApi;
@@ -27,13 +26,9 @@ import io.lazuli.security.identity.Login;
 import io.lazuli.security.identity.ManagedIdentities;
 import io.lazuli.security.identity.Principal;
 import io.lazuli.security.identity.RoleGrant;
-import io.lazuli.service.Descriptor;
-import io.lazuli.service.Service;
-import io.lazuli.service.ServiceContext;
 import io.lazuli.service.identity.LivingDeployments;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
-import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -49,7 +44,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -58,36 +52,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The issuer of one node, as browsers and OAuth clients speak to it. */
 @Tag(Area.ACCESS)
-class IssuerTest extends IssuerFixture {
+class IssuerTest extends IssuerTests {
 
     private static final Pattern SEED = Pattern.compile("secret=([A-Z2-7]+)");
 
-    /** Hands the test what the node's services check tokens with. */
-    private static final class Probe implements Service {
-
-        @Override
-        public Descriptor describe() {
-            return Descriptor.named("probe");
-        }
-
-        @Override
-        public void start(ServiceContext node) {
-            NODE.set(node);
-        }
-    }
-
     @BeforeAll
-    static void start() {
-        cloud = TestCloud.startWith(() -> List.of(new Probe()), 1);
-        admin = cloud.admin();
-        issuer = admin.call(IssuerApi.ISSUER, Empty.INSTANCE);
-        discovery = get(issuer.issuer() + "/.well-known/openid-configuration");
+    void createTheClient() {
         client("app", "public", Audiences.STORAGE);
-    }
-
-    @AfterAll
-    static void stop() {
-        cloud.close();
     }
 
     @Nested
@@ -178,9 +149,9 @@ class IssuerTest extends IssuerFixture {
     @Test
     void noDelegationKeyIsMadeForALoginThatHasEndedAndALinkEndsWithItsMakersRole() {
         JsonNode tokens = redeem(signedIn("mo").open(authorize("app")));
-        Login login = Blocking.await(NODE.get().require(Authenticator.class)
+        Login login = Blocking.await(node.context().require(Authenticator.class)
                 .verify(tokens.path("access_token").asText(), Set.of(Audiences.STORAGE)));
-        Delegations delegations = NODE.get().require(Delegations.class);
+        Delegations delegations = node.context().require(Delegations.class);
         String id = Blocking.await(delegations.begin(Cloud.ACCOUNT, login)).owner().id();
         cloud.command("grant", "user/mo", "operator", "--scope", "project/default");
         Principal link = Blocking.await(delegations.beginLink(Cloud.ACCOUNT, id, login.issuedAtMillis())).owner();
@@ -400,9 +371,9 @@ class IssuerTest extends IssuerFixture {
     @Test
     void theSecretOfOneDeploymentIsRolledByARestart(@TempDir Path site) throws Exception {
         deploySite(site, "notes", "writers");
-        ManagedIdentities identities = NODE.get().require(ManagedIdentities.class);
+        ManagedIdentities identities = node.context().require(ManagedIdentities.class);
         long createdAtMillis =
-                Blocking.await(NODE.get().require(LivingDeployments.class).find("notes")).orElseThrow().createdAtMillis();
+                Blocking.await(node.context().require(LivingDeployments.class).find("notes")).orElseThrow().createdAtMillis();
         Supplier<String> secret =
                 () -> Blocking.await(identities.roleSecret(new ManagedIdentities.Holder("notes", createdAtMillis, "default")));
         Predicate<String> counts = presented -> Blocking.await(identities.isRoleSecret("notes", createdAtMillis, presented));

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Area.ACCOUNTS)
 class MailedLinksTest {
 
-    private static final String PASSWORD = IssuerFixture.PASSWORD;
+    private static final String PASSWORD = IssuerTests.PASSWORD;
     private static final String NEW_PASSWORD = "seven herons wade upstream";
     private static final String SMTP_PASSWORD = "WhatTheMailServerWants";
     private static final String NODE = "node-1";

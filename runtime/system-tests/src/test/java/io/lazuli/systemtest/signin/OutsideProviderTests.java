@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Users who sign in at an outside provider. {@link IssuerTest} runs these tests. */
-abstract class OutsideProviderTests extends IssuerFixture {
+abstract class OutsideProviderTests extends IssuerTests {
 
     @Test
     void anOutsideUserIsItsIssuerAndSubjectAndItsGroupsAreItsProviders() throws Exception {
@@ -149,7 +149,7 @@ abstract class OutsideProviderTests extends IssuerFixture {
     void rechecksLockNobodyOutUntilTheFirstRefreshTokenAndThenLetNobodyEscape() throws Exception {
         try (FakeProvider provider = new FakeProvider()) {
             trust("asked", provider, true);
-            Await.until("rechecks are known", () -> NODE.get().formatLevel().hasReached(FormatLevel.ACCOUNTS));
+            Await.until("rechecks are known", () -> node.context().formatLevel().hasReached(FormatLevel.ACCOUNTS));
             cloud.command("provider", "set", "asked", "--recheck");
             FormBrowser early = signInAt("asked", provider, "early", Map.of());
             assertEquals(List.of("consent", "offline", "openid profile email"),
@@ -175,12 +175,12 @@ abstract class OutsideProviderTests extends IssuerFixture {
         }
     }
 
-    private static FormBrowser signInAt(String name, FakeProvider provider, String subject, Map<String, Object> inIdToken)
+    private FormBrowser signInAt(String name, FakeProvider provider, String subject, Map<String, Object> inIdToken)
             throws JOSEException {
         return answer(new FormBrowser().open(authorize("app", "domain_hint", name)), name, provider, subject, inIdToken);
     }
 
-    private static FormBrowser answer(FormBrowser browser, String name, FakeProvider provider, String subject,
+    private FormBrowser answer(FormBrowser browser, String name, FakeProvider provider, String subject,
             Map<String, Object> inIdToken) throws JOSEException {
         JWTClaimsSet.Builder claims = provider.claims(subject, "lazuli", nowMillis()).claim("nonce", browser.sentBack("nonce"));
         inIdToken.forEach(claims::claim);
@@ -188,16 +188,16 @@ abstract class OutsideProviderTests extends IssuerFixture {
                 Map.of("state", browser.sentBack("state"), "code", provider.sign(claims))));
     }
 
-    private static void trust(String name, FakeProvider provider, boolean acceptTokens) {
+    private void trust(String name, FakeProvider provider, boolean acceptTokens) {
         admin.call(IssuerApi.SET_PROVIDER, new IssuerApi.SetProvider(name,
                 new IssuerApi.ProviderSettings(provider.issuer(), null, "lazuli", "secret", "realm.roles", null, acceptTokens)));
     }
 
-    private static FormBrowser leave(FormBrowser browser) {
+    private FormBrowser leave(FormBrowser browser) {
         return browser.open(browser.open(authorize("app")).find(Pattern.compile("href=\"([^\"]*)\">Sign in with corp")));
     }
 
-    private static FormBrowser comeBack(FormBrowser browser, String state, String code) {
+    private FormBrowser comeBack(FormBrowser browser, String state, String code) {
         return browser.open(Urls.with(issuer.url() + "/signin/callback/corp", Map.of("state", state, "code", code)));
     }
 }

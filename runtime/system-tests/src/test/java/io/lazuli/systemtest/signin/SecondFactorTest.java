@@ -28,7 +28,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Passkeys, recovery codes and the required second factor, at the issuer of one node. */
 @Tag(Area.ACCOUNTS)
-class SecondFactorTest extends IssuerFixture {
+class SecondFactorTest extends IssuerTests {
 
     private static final Pattern SEED = Pattern.compile("secret=([A-Z2-7]+)");
     private static final Pattern CODES = Pattern.compile("<pre class=\"code\">([^<]*)<");
@@ -49,21 +48,16 @@ class SecondFactorTest extends IssuerFixture {
     private static final String IN = "You are signed in";
     private static final String REFUSED = "This passkey does not work here";
 
-    private static String origin;
+    private String origin;
 
     /** A user with one passkey, whose browser is signed in. */
     private record Enrolled(FormBrowser browser, SoftwarePasskey key, List<String> codes) {}
 
     @BeforeAll
-    static void start() {
-        IssuerTest.start();
+    void start() {
+        client("app", "public", Audiences.STORAGE);
         origin = issuer.url().replace("127.0.0.1", "localhost");
         assertFalse(new FormBrowser().open(issuer.url()).shows("User name").text().contains("passkey"));
-    }
-
-    @AfterAll
-    static void stop() {
-        cloud.close();
     }
 
     @BeforeEach
@@ -235,12 +229,12 @@ class SecondFactorTest extends IssuerFixture {
         }
     }
 
-    private static void policy(boolean offered, boolean required) {
+    private void policy(boolean offered, boolean required) {
         admin.call(PolicyApi.CHANGE_POLICY,
                 new PolicyApi.ChangePolicy(new PolicyApi.PolicyChange(offered, offered, required, null)));
     }
 
-    private static Enrolled enrol(String name) {
+    private Enrolled enrol(String name) {
         user(name);
         SoftwarePasskey key = new SoftwarePasskey(origin);
         FormBrowser browser = key.press(afterPassword(name).open(METHODS), ADD);
@@ -248,33 +242,33 @@ class SecondFactorTest extends IssuerFixture {
         return new Enrolled(browser.press(SAVED).shows("Remove Passkey"), key, codes);
     }
 
-    private static FormBrowser browser() {
+    private FormBrowser browser() {
         return new FormBrowser().open(origin);
     }
 
-    private static FormBrowser afterPassword(String name) {
+    private FormBrowser afterPassword(String name) {
         return browser().signIn(name, PASSWORD);
     }
 
-    private static FormBrowser atClient() {
+    private FormBrowser atClient() {
         return moved(authorize("app"));
     }
 
     /** Follows the redirect from the issuer's own address to localhost. */
-    private static FormBrowser moved(String url) {
+    private FormBrowser moved(String url) {
         return new FormBrowser().open(new FormBrowser().open(url).location());
     }
 
-    private static FormBrowser recover(FormBrowser browser, String code) {
+    private FormBrowser recover(FormBrowser browser, String code) {
         return browser.press("Use this code", "recovery", code);
     }
 
-    private static FormBrowser reset(String name, boolean factors) {
+    private FormBrowser reset(String name, boolean factors) {
         return moved(admin.call(UserApi.RESET_USER, new UserApi.ResetUser(name, new UserApi.Reset(factors, null))).link());
     }
 
-    private static Principal connect(String name, String password) {
-        return Blocking.await(NODE.get().require(DevicePasswords.class).verify(name, password, "a device")
+    private Principal connect(String name, String password) {
+        return Blocking.await(node.context().require(DevicePasswords.class).verify(name, password, "a device")
                 .thenCompose(Login::current));
     }
 

@@ -2,31 +2,32 @@ package io.lazuli.systemtest.site;
 
 import io.lazuli.systemtest.support.Chromium;
 import io.lazuli.testing.Cloud;
+import io.lazuli.testsupport.Fixture;
 import io.lazuli.testsupport.MailServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** The base of the classes that deploy the team site. They take turns, since {@link OfficeTests} use one office at a time. */
-@ResourceLock("the office")
-abstract class DeployedSite {
+/** The team site of one class of {@link OfficeTests}, with its browser and mail server. The class opens it first. */
+@Fixture(Fixture.Scope.CLASS)
+final class DeployedSite implements AutoCloseable {
 
-    @AutoClose
-    private static Chromium chromium;
-    @AutoClose
-    private static Cloud cloud;
-    @AutoClose
-    private static MailServer mailServer;
+    private Chromium chromium;
+    private MailServer mailServer;
+    private Cloud cloud;
+    private Office office;
 
-    static List<String> mailsTo(String login) {
+    Office office() {
+        return office;
+    }
+
+    List<String> mailsTo(String login) {
         return mailServer.mailsTo(login + "@example.org");
     }
 
-    /** Starts a cloud, deploys the site and invites its people. From now on the {@link OfficeTests} work in this office. */
-    static void open(int nodes, Path certificates) throws IOException {
+    /** Starts a cloud, deploys the site and invites its people. */
+    void open(int nodes, Path certificates) throws IOException {
         chromium = Chromium.launch();
         mailServer = new MailServer();
         cloud = Office.startCloud(nodes, certificates);
@@ -40,12 +41,20 @@ abstract class DeployedSite {
                 Stream.of("deploy", "team-site", "--project", "office", "--create-databases", "--owner", "ada"),
                 settings.map(setting -> "--set=" + setting)).toArray(String[]::new)).text().strip();
 
-        Office office = new Office(cloud, chromium, "team-site", "office");
+        office = new Office(cloud, chromium, "team-site", "office");
         office.accept(printed.substring(printed.lastIndexOf("http")));
         cloud.command("user", "set", "ada", "--name", "Ada Lovelace", "--mail", "ada@example.org");
         cloud.command("group", "create", office.staff());
         office.invite("bob", "Bob Müller", "--group", office.staff());
         office.invite("eve", "Eve Stone");
-        OfficeTests.use(office);
+    }
+
+    /** Closes what has started, also if {@link #open} has failed. */
+    @Override
+    @SuppressWarnings("try")
+    public void close() throws IOException {
+        try (Chromium browser = chromium; MailServer mails = mailServer; Cloud nodes = cloud) {
+            office = null;
+        }
     }
 }

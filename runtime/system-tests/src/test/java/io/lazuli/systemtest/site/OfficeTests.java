@@ -6,29 +6,26 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import io.lazuli.testsupport.Fixtures;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What the tests of the team site share. They all work in one {@link Office}, each in a site of its own. */
+@ExtendWith(Fixtures.class)
 abstract class OfficeTests {
 
     private static final int PHONE_WIDTH = 390;
     private static final int PHONE_HEIGHT = 800;
     private static final int DESKTOP_WIDTH = 1_280;
 
-    private static Office shared;
-
-    final Office office = shared;
+    final Office office = Fixtures.get(DeployedSite.class).office();
     final Visitor ada = office.ada();
     final Visitor bob = office.bob();
     final Visitor eve = office.eve();
-
-    static void use(Office started) {
-        shared = started;
-    }
 
     @AfterEach
     void closePages() {

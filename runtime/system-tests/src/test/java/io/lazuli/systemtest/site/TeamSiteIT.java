@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.testing.Await;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Fixtures;
 import io.lazuli.testsupport.LongForm;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -23,11 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
  * the long form.
  */
 @Needs({Prerequisite.BUBBLEWRAP, Prerequisite.CHROMIUM, Prerequisite.POSTGRESQL})
-class TeamSiteIT extends DeployedSite {
+@ExtendWith(Fixtures.class)
+class TeamSiteIT {
 
     @BeforeAll
-    static void start(@TempDir Path certificates) throws IOException {
-        open(LongForm.choose(1, 3), certificates);
+    static void start(DeployedSite site, @TempDir Path certificates) throws IOException {
+        site.open(LongForm.choose(1, 3), certificates);
     }
 
     @Nested
@@ -35,19 +38,20 @@ class TeamSiteIT extends DeployedSite {
     class Mails extends OfficeTests {
 
         @Test
-        void aMentionComesAsPlainTextWithItsLink() {
+        void aMentionComesAsPlainTextWithItsLink(DeployedSite deployed) {
             String site = newSite("Post");
             addMember(site, bob, "READ");
             String list = newList(site, "Topics");
             String row = ada.submit(list + "/rows", fieldsOf(list).getFirst(), "Lunch\r\nBcc: eve@example.org");
             ada.submit(row.replace("/rows/", "/items/") + "/comments", "text", "@eve @bob <b>Soup</b>\r\n.\r\nQUIT");
 
-            Supplier<Optional<String>> mail = () -> mailsTo("bob").stream().filter(any -> any.contains(row)).findAny();
+            Supplier<Optional<String>> mail =
+                    () -> deployed.mailsTo("bob").stream().filter(any -> any.contains(row)).findAny();
             Await.until("Bob has a mail", () -> mail.get().isPresent());
             String text = mail.get().orElseThrow();
             assertTrue(text.contains("Content-Type: text/plain") && text.contains("<b>Soup</b> . QUIT")
                     && text.contains("\nhttps://team.example.org" + row) && !text.contains("\nBcc"), text);
-            assertFalse(mailsTo("eve").toString().contains("Soup"));
+            assertFalse(deployed.mailsTo("eve").toString().contains("Soup"));
         }
     }
 

@@ -32,9 +32,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Two of five nodes are killed at once, while chunks move to the fifth, a backup runs, and clients write and read. */
 @Tag(Area.SPREAD)
+@Isolated("It runs five node processes under load.")
 class SpreadFaultIT {
 
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3", "node-4", "node-5");

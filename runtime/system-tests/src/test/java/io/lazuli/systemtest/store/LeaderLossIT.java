@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * What clients may rely on that write at a constant rate to two nodes of three, while the third one, which leads, is
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dlazuli.fault.stableAfter=2s} (6s), which is what clouds have.
  */
 @Tag(Area.STORE)
+@Isolated("Its requests load the machine.")
 class LeaderLossIT {
 
     private static final int REQUESTS_PER_SECOND = Integer.getInteger("lazuli.fault.requestsPerSecond", 100);

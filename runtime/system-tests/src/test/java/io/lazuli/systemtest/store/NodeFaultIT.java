@@ -10,6 +10,7 @@ import io.lazuli.systemtest.support.SharedCloud;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.process.LazuliCloud;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Fixtures;
 import io.lazuli.testsupport.LongForm;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * What clients of queues, tables and blobs may rely on while nodes of a three-node cloud die or stand still, one after the other, while ranges
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.Test;
  */
 @Order(11)
 @Tag(Area.PROMISES)
+@ExtendWith(Fixtures.class)
 class NodeFaultIT {
 
     /** New queues go to the groups of the store in turn, so each group has one. */
@@ -53,10 +56,12 @@ class NodeFaultIT {
         void happen(LazuliCloud cloud, String node) throws IOException;
     }
 
+    private final SharedCloud sharedCloud = Fixtures.get(SharedCloud.Mending.class);
+
     @Test
     void nothingIsLostChangedOrSeenTwiceWhenNodesAreKilledLoseBytesOfBlobsAndStandStill() throws Exception {
         List<Traffic> traffics = new ArrayList<>();
-        try (LazuliCloud cloud = SharedCloud.MENDING.take()) {
+        try (LazuliCloud cloud = sharedCloud.take()) {
             cloud.keepLogs();
             for (int i = 0; i < QUEUES; i++) {
                 traffics.add(new QueueTraffic(cloud, "faults-" + i, VISIBILITY_TIMEOUT, REST));
@@ -86,7 +91,7 @@ class NodeFaultIT {
                 problems.addAll(traffic.problems());
             }
             assertEquals(List.of(), problems);
-            SharedCloud.MENDING.handOn(cloud);
+            sharedCloud.handOn(cloud);
         } finally {
             traffics.forEach(Traffic::askToStop);
         }

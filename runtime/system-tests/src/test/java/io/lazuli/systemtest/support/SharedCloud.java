@@ -1,7 +1,9 @@
 package io.lazuli.systemtest.support;
 
 import io.lazuli.testing.process.LazuliCloud;
+import io.lazuli.testsupport.Fixture;
 import io.lazuli.testsupport.LongForm;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -11,21 +13,32 @@ import java.util.concurrent.atomic.AtomicReference;
  * class that finds none starts its own, so each also runs alone. {@code @Order} puts those of one cloud next to each other,
  * and last the one that uses it up.
  */
-public enum SharedCloud {
+@Fixture(Fixture.Scope.JVM)
+public abstract class SharedCloud implements AutoCloseable {
 
     /** Bills and logs are made often. Its classes have the orders from 1 on. */
-    EVERYDAY("-Dlazuli.billing.check-interval=1s -Dlazuli.analytics.flush-interval=1s"
-            // A failover then finds WAL that is not archived.
-            + " -Dlazuli.database.archive.interval=4min"
-            // A node that returns in one test must not move the instances of a later one.
-            + " -Dlazuli.fabric.rebalance.automatic=off"),
+    public static final class Everyday extends SharedCloud {
+
+        Everyday() {
+            super("-Dlazuli.billing.check-interval=1s -Dlazuli.analytics.flush-interval=1s"
+                    // A failover then finds WAL that is not archived.
+                    + " -Dlazuli.database.archive.interval=4min"
+                    // A node that returns in one test must not move the instances of a later one.
+                    + " -Dlazuli.fabric.rebalance.automatic=off");
+        }
+    }
 
     /** Ranges split early, and nodes look after their bytes of blobs all the time. Orders from 11 on. */
-    MENDING("-Dlazuli.partition.table-directory.split-bytes=" + LongForm.choose(262_144, 524_288)
-            + " -Dlazuli.partition.table.report-interval=1s"
-            + " -Dlazuli.chunk.replication.compare-interval=2s -Dlazuli.chunk.replication.settle=2s"
-            + " -Dlazuli.chunk.local.scrub-interval=2s -Dlazuli.chunk.local.scrub-per-second=256MiB"
-            + " -Dlazuli.chunk.local.extent-size=64MiB");
+    public static final class Mending extends SharedCloud {
+
+        Mending() {
+            super("-Dlazuli.partition.table-directory.split-bytes=" + LongForm.choose(262_144, 524_288)
+                    + " -Dlazuli.partition.table.report-interval=1s"
+                    + " -Dlazuli.chunk.replication.compare-interval=2s -Dlazuli.chunk.replication.settle=2s"
+                    + " -Dlazuli.chunk.local.scrub-interval=2s -Dlazuli.chunk.local.scrub-per-second=256MiB"
+                    + " -Dlazuli.chunk.local.extent-size=64MiB");
+        }
+    }
 
     private static final int NODES = 3;
     /** The next class may be in another area. An idle cloud would then take a fifth of the machine from all later tests. */
@@ -34,7 +47,7 @@ public enum SharedCloud {
     private final String nodeOptions;
     private final AtomicReference<LazuliCloud> spare = new AtomicReference<>();
 
-    SharedCloud(String nodeOptions) {
+    private SharedCloud(String nodeOptions) {
         this.nodeOptions = nodeOptions;
     }
 
@@ -66,6 +79,11 @@ public enum SharedCloud {
                     .execute(() -> closeIfSpare(cloud));
             return spare.compareAndSet(null, cloud);
         });
+    }
+
+    @Override
+    public void close() {
+        Optional.ofNullable(spare.getAndSet(null)).ifPresent(LazuliCloud::close);
     }
 
     private void closeIfSpare(LazuliCloud cloud) {

@@ -9,6 +9,7 @@ import io.lazuli.systemtest.sync.ContentLedger.Stored;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.process.LazuliCloud;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Fixtures;
 import io.lazuli.testsupport.LongForm;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Order(2)
 @Tag(Area.STORAGE)
+@ExtendWith(Fixtures.class)
 class SyncFaultIT {
 
     private static final int OPERATIONS = Integer.getInteger("lazuli.fault.operations", LongForm.choose(300, 10_000));
@@ -63,10 +66,12 @@ class SyncFaultIT {
     private SharedContainer container;
     private CompletableFuture<Void> nodeIsBack = CompletableFuture.completedFuture(null);
 
+    private final SharedCloud sharedCloud = Fixtures.get(SharedCloud.Everyday.class);
+
     @Test
     void allFoldersBecomeEqualAndNoWorkIsLost(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         System.out.println("folders, events and the diary: " + directory);
-        try (LazuliCloud taken = SharedCloud.EVERYDAY.take()) {
+        try (LazuliCloud taken = sharedCloud.take()) {
             cloud = taken;
             cloud.keepLogs();
             container = new SharedContainer(cloud, ledger);
@@ -80,7 +85,7 @@ class SyncFaultIT {
                 Files.write(directory.resolve("diary"), ledger.diary());
             }
             cloud.awaitWhole();
-            SharedCloud.EVERYDAY.handOn(cloud);
+            sharedCloud.handOn(cloud);
         }
     }
 

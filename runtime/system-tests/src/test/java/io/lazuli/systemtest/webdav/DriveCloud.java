@@ -19,13 +19,12 @@ import io.lazuli.storage.partition.blob.LeaseState;
 import io.lazuli.storage.partition.blob.NewContent;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Fixture;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.ParameterContext;
-import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** The one cloud of the tests of WebDAV that need no other. It ends with the last of them. */
+@Fixture(Fixture.Scope.JVM)
 final class DriveCloud implements Service, AutoCloseable {
 
     /** Its classes take turns. */
@@ -79,19 +78,5 @@ final class DriveCloud implements Service, AutoCloseable {
     @Override
     public void close() {
         cloud.close();
-    }
-
-    /** Gives tests the cloud as a parameter. */
-    static final class Shared implements ParameterResolver {
-
-        @Override
-        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-            return parameter.getParameter().getType() == DriveCloud.class;
-        }
-
-        @Override
-        public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-            return context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL).getOrComputeIfAbsent(DriveCloud.class);
-        }
     }
 }

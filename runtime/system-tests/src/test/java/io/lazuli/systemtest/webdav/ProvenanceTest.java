@@ -19,6 +19,7 @@ import io.lazuli.storage.partition.blob.BlobCommand;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Fixtures;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The cloud's own move, and what each caller learns of authors and moves. */
-@ExtendWith(DriveCloud.Shared.class)
+@ExtendWith(Fixtures.class)
 @ResourceLock(DriveCloud.LOCK)
 @Tag(Area.STORAGE)
 class ProvenanceTest {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.storage.client.FileBlobs;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Fixtures;
 import java.io.ByteArrayInputStream;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The requests with which programs that do not run here mount a drive and save a file. */
-@ExtendWith(DriveCloud.Shared.class)
+@ExtendWith(Fixtures.class)
 @ResourceLock(DriveCloud.LOCK)
 @Tag(Area.STORAGE)
 class WebDavClientsTest {

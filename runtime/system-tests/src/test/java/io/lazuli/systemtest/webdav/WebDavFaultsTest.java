@@ -26,6 +26,7 @@ import io.lazuli.storage.protocol.http.HttpEdge;
 import io.lazuli.storage.protocol.http.HttpEdgeSettings;
 import io.lazuli.storage.webdav.DavServer;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Fixtures;
 import io.vertx.core.Vertx;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
@@ -47,7 +48,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** A second server on the node, whose storage fails or is changed at chosen moments. */
-@ExtendWith(DriveCloud.Shared.class)
+@ExtendWith(Fixtures.class)
 @ResourceLock(DriveCloud.LOCK)
 @Tag(Area.STORAGE)
 class WebDavFaultsTest {

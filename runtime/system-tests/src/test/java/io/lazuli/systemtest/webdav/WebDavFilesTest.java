@@ -13,6 +13,7 @@ import io.lazuli.storage.partition.blob.BlobService.BlobQuery;
 import io.lazuli.storage.partition.blob.ContainerCommand;
 import io.lazuli.testing.Await;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Fixtures;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Files, folders, names, rights and limits. */
-@ExtendWith(DriveCloud.Shared.class)
+@ExtendWith(Fixtures.class)
 @ResourceLock(DriveCloud.LOCK)
 @Tag(Area.STORAGE)
 class WebDavFilesTest {

@@ -14,6 +14,7 @@ import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Fixtures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Locks, and the leases that they hold. */
-@ExtendWith(DriveCloud.Shared.class)
+@ExtendWith(Fixtures.class)
 @ResourceLock(DriveCloud.LOCK)
 @Tag(Area.STORAGE)
 class WebDavLocksTest {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.testing.Await;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Fixtures;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Real programs against the server. */
-@ExtendWith(DriveCloud.Shared.class)
+@ExtendWith(Fixtures.class)
 @ResourceLock(DriveCloud.LOCK)
 @Tag(Area.PROMISES)
 class WebDavToolsTest {

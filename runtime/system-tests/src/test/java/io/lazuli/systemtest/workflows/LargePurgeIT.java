@@ -27,9 +27,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A purge of more than a page, or in the long form of 100,000 workflows, while others run. Times are printed. */
 @Tag(Area.WORKFLOWS)
+@Isolated("It runs its workflows as fast as the node can.")
 class LargePurgeIT {
 
     private static final int WORKFLOWS = LongForm.choose(1_500, 100_000);

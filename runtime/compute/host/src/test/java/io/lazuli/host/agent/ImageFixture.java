@@ -44,7 +44,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,8 +54,8 @@ abstract class ImageFixture extends AgentFixture {
     static final String SECRET = "it's \"" + UUID.randomUUID() + "\" $x\\n";
     static final String WAIT = "; echo begun; while :; do sleep 0.05; done";
 
-    private static Path jar;
-    private static String digest;
+    private Path jar;
+    private String digest;
     final FakeVolumes volumes = new FakeVolumes(() -> directory.toAbsolutePath().resolve("odd, 'volumes': $x"));
     final EmptyNetworks networks = new EmptyNetworks();
     volatile CompletableFuture<?> store = CompletableFuture.completedFuture(null);
@@ -69,8 +68,8 @@ abstract class ImageFixture extends AgentFixture {
     String architecture = TestImage.ARCHITECTURE;
     private long generation;
 
-    @BeforeAll
-    static void pack(@TempDir Path shared) throws Exception {
+    @BeforeEach
+    void pack(@TempDir Path shared) throws Exception {
         Path app = Files.createDirectories(shared.resolve("app/conf")).getParent();
         Files.writeString(app.resolve("conf/site"), "packed\n");
         Files.writeString(app.resolve("Procfile"), "work: sleep 1\n");

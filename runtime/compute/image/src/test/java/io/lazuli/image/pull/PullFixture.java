@@ -13,6 +13,8 @@ import io.lazuli.net.certificate.Identity;
 import io.lazuli.net.client.OutsideClient;
 import io.lazuli.net.client.Trust;
 import io.lazuli.net.listen.Listeners;
+import io.lazuli.testsupport.Fixture;
+import io.lazuli.testsupport.Fixtures;
 import io.lazuli.testsupport.TestImage;
 import io.lazuli.testsupport.TestTar;
 import io.vertx.core.Vertx;
@@ -21,12 +23,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A puller, and a listed registry that has one image. */
+@ExtendWith(Fixtures.class)
 abstract class PullFixture {
 
     static final TestTar BASE = new TestTar().file("base", "content");
@@ -34,7 +36,17 @@ abstract class PullFixture {
     static final TestImage IMAGE = new TestImage().architecture("amd64").layer(BASE);
     static final Duration LONG = Duration.ofMinutes(1);
 
-    private static Vertx vertx;
+    /** The event loops of one class's clients. */
+    @Fixture(Fixture.Scope.CLASS)
+    private static final class EventLoops implements AutoCloseable {
+
+        final Vertx vertx = Listeners.vertx();
+
+        @Override
+        public void close() {
+            vertx.close().await();
+        }
+    }
 
     final MemoryPullCloud cloud = new MemoryPullCloud();
     ImageStore.Sender sender = new ImageStore.Sender(Caller.ADMIN, "blue");
@@ -43,17 +55,8 @@ abstract class PullFixture {
     String secret = "";
     ImagePuller puller;
 
+    private final Vertx vertx = Fixtures.get(EventLoops.class).vertx;
     private final List<AutoCloseable> opened = new ArrayList<>();
-
-    @BeforeAll
-    static void openVertx() {
-        vertx = Listeners.vertx();
-    }
-
-    @AfterAll
-    static void closeVertx() {
-        vertx.close().await();
-    }
 
     @BeforeEach
     void open() throws IOException {

@@ -74,7 +74,7 @@ class DirectoryCrashTest extends ActorTest {
         live(crashes);
     }
 
-    private static void live(List<Consumer<SmallCloud>> crashes) {
+    private void live(List<Consumer<SmallCloud>> crashes) {
         try (ExecutorService threads = Executors.newFixedThreadPool(AT_A_TIME)) {
             List<Future<?>> lives = new ArrayList<>();
             for (Consumer<SmallCloud> crash : crashes) {
@@ -92,7 +92,7 @@ class DirectoryCrashTest extends ActorTest {
     }
 
     /** One table's. */
-    private static final class Life {
+    private final class Life {
 
         private final SmallCloud cloud;
         private final TableDirectoryReader reader;

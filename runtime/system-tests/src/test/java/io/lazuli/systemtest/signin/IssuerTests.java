@@ -17,8 +17,8 @@ import io.lazuli.security.identity.Authenticator;
 import io.lazuli.security.identity.IdentityException;
 import io.lazuli.security.identity.Login;
 import io.lazuli.security.identity.Principal;
-import io.lazuli.service.ServiceContext;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Fixtures;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -27,56 +27,54 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * The cloud that a subclass starts, and the requests of its browsers and clients. The subclasses share the static fields, so the
- * inherited lock lets only one of them run at a time.
- */
-@ResourceLock("the issuer's cloud")
-abstract class IssuerFixture {
+/** The base of the tests of an issuer, with the requests of its browsers and clients. Each top-level class has its own node. */
+@ExtendWith(Fixtures.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class IssuerTests {
 
     static final String PASSWORD = "grüne Äpfel & 100% Birnen";
     static final String REDIRECT = "http://127.0.0.1:1/callback";
     static final String VERIFIER = "v".repeat(43);
-    static final AtomicReference<ServiceContext> NODE = new AtomicReference<>();
 
-    static TestCloud cloud;
-    static AdminClient admin;
-    static IssuerApi.Issuer issuer;
-    static JsonNode discovery;
+    final IssuerNode node = Fixtures.get(IssuerNode.class);
+    final TestCloud cloud = node.cloud;
+    final AdminClient admin = cloud.admin();
+    final IssuerApi.Issuer issuer = admin.call(IssuerApi.ISSUER);
+    final JsonNode discovery = get(issuer.issuer() + "/.well-known/openid-configuration");
 
-    static void deploySite(Path folder, String name, String group) throws IOException {
+    void deploySite(Path folder, String name, String group) throws IOException {
         Files.writeString(folder.resolve("index.html"), name);
         cloud.command("deploy", folder.toString(), "--name", name, "--sign-in", "required", "--key", "sign-in-groups=" + group);
     }
 
-    static JsonNode userInfo(JsonNode tokens) {
+    JsonNode userInfo(JsonNode tokens) {
         return json(HttpRequest.newBuilder(endpoint("userinfo"))
                 .header("Authorization", "Bearer " + tokens.path("access_token").asText()));
     }
 
-    static void user(String name) {
+    void user(String name) {
         admin.call(UserApi.CREATE_USER, new UserApi.CreateUser(name, new UserApi.NewUser("", "", List.of(), false, PASSWORD)));
     }
 
-    static void setDisabled(String name, boolean disabled) {
+    void setDisabled(String name, boolean disabled) {
         admin.call(UserApi.CHANGE_USER, new UserApi.ChangeUser(name, new UserApi.UserChange(null, null, disabled, null)));
     }
 
-    static FormBrowser signedIn(String name) {
+    FormBrowser signedIn(String name) {
         user(name);
         return new FormBrowser().open(issuer.url()).signIn(name, PASSWORD).shows("You are signed in");
     }
 
-    static IssuerApi.ClientSecret client(String name, String type, String... resources) {
+    IssuerApi.ClientSecret client(String name, String type, String... resources) {
         return admin.call(IssuerApi.CREATE_CLIENT,
                 new IssuerApi.CreateClient(name, new IssuerApi.NewClient(type, List.of(REDIRECT), List.of(resources))));
     }
 
-    static String authorize(String client, String... others) {
+    String authorize(String client, String... others) {
         Map<String, String> query = FormBrowser.pairs("client_id", client, "redirect_uri", REDIRECT, "response_type", "code",
                 "scope", "openid offline_access " + Audiences.STORAGE + "/.default", "code_challenge", Randoms.digest(VERIFIER),
                 "code_challenge_method", "S256");
@@ -84,18 +82,18 @@ abstract class IssuerFixture {
         return Urls.with(endpoint("authorization").toString(), query);
     }
 
-    static JsonNode redeem(FormBrowser browser, String... others) {
+    JsonNode redeem(FormBrowser browser, String... others) {
         return post("token",
                 Stream.concat(Stream.of("grant_type", "authorization_code", "client_id", "app", "redirect_uri", REDIRECT,
                 "code", browser.sentBack("code"), "code_verifier", VERIFIER), Stream.of(others)).toArray(String[]::new));
     }
 
-    static JsonNode refresh(JsonNode tokens) {
+    JsonNode refresh(JsonNode tokens) {
         return post("token", "grant_type", "refresh_token", "client_id", "app", "refresh_token",
                 tokens.path("refresh_token").asText());
     }
 
-    static JsonNode asClient(String name, String secret) {
+    JsonNode asClient(String name, String secret) {
         return post("token", "grant_type", "client_credentials", "client_id", name, "client_secret", secret,
                 "scope", Audiences.STORAGE + "/.default");
     }
@@ -104,31 +102,31 @@ abstract class IssuerFixture {
         return answer.path("error").asText();
     }
 
-    static Principal holder(JsonNode tokens) {
+    Principal holder(JsonNode tokens) {
         assertTrue(tokens.has("access_token"), tokens::toString);
         return holder(tokens.path("access_token").asText(), Audiences.STORAGE);
     }
 
-    static Principal holder(String token, String audience) {
-        return Blocking.await(NODE.get().require(Authenticator.class).verify(token, Set.of(audience))
+    Principal holder(String token, String audience) {
+        return Blocking.await(node.context().require(Authenticator.class).verify(token, Set.of(audience))
                 .thenCompose(Login::current));
     }
 
-    static void assertRefused(String why, String token, String audience) {
+    void assertRefused(String why, String token, String audience) {
         IdentityException refusal = assertThrows(IdentityException.class, () -> holder(token, audience));
         assertEquals(IdentityException.Reason.REFUSED, refusal.reason());
         assertTrue(refusal.getMessage().contains(why), refusal.getMessage());
     }
 
-    static long nowMillis() {
-        return NODE.get().clock().epochMillis();
+    long nowMillis() {
+        return node.context().clock().epochMillis();
     }
 
-    static URI endpoint(String name) {
+    URI endpoint(String name) {
         return URI.create(discovery.path(name + "_endpoint").asText());
     }
 
-    static JsonNode post(String endpoint, String... fields) {
+    JsonNode post(String endpoint, String... fields) {
         return json(FormBrowser.post(endpoint(endpoint), FormBrowser.pairs(fields)));
     }
 
