@@ -2,8 +2,10 @@ package io.lazuli.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Fixture;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -24,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Every test runs in {@code mvn verify}, among the promises, or in one area. This reads the sources and poms of all modules.
+ * Every test runs in {@code mvn verify}, among the promises, or in one area of one shard. This reads the sources and poms of all modules.
  */
 class EveryTestRunsTest {
 
@@ -50,7 +53,6 @@ class EveryTestRunsTest {
     private static final Pattern OTHER_TAG = Pattern.compile("^\\s*@Tags?\\((?!Area\\.|\"long\")", Pattern.MULTILINE);
     private static final Pattern UNFIXED_SEED = Pattern.compile(
             "(?i:seed) = .*(System\\.(nanoTime|currentTimeMillis)|Random\\(\\)|Random\\.current)|Random\\(System\\.");
-    private static final Pattern ABSTRACT = Pattern.compile("^(public )?(abstract class|@?interface) ", Pattern.MULTILINE);
     private static final Pattern LEAVES_OUT =
             Pattern.compile("<(exclude>[^<]*(Test|IT)\\b|skipTests>|skipITs>|excludesFile>|excludedGroups>)");
 
@@ -191,6 +193,43 @@ class EveryTestRunsTest {
     }
 
     @Test
+    void eachAreaIsInExactlyOneShard() throws IOException {
+        assertEquals(Stream.of(Area.class.getFields()).map(Field::getName).filter(area -> !area.equals(PROMISES))
+                        .map(area -> area.toLowerCase(Locale.ROOT)).sorted().toList(),
+                shards().stream().flatMap(words -> words.stream().skip(1)).sorted().toList(), "the areas in .ci/shards");
+    }
+
+    @Test
+    void shardsAreNumberedInOrderAndCiRunsOneOfThem() throws IOException {
+        List<String> names = shards().stream().map(List::getFirst).toList();
+        String chosen = Files.readString(ROOT.resolve(".ci/shard")).strip();
+
+        assertEquals(IntStream.rangeClosed(1, names.size()).mapToObj(number -> "shard-" + number).toList(), names);
+        assertTrue(names.contains(chosen), ".ci/shard names " + chosen);
+    }
+
+    /** Two classes that run at the same time would overwrite each other's values. */
+    @Test
+    void noHelperKeepsAFixtureInAStaticField() {
+        assertEquals(List.of(), sources().filter(TestSource::sharesStaticState).map(TestSource::name).toList(),
+                "the helpers and base classes that need a @Fixture");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | Office | class Office>static Cloud cloud;
+            true  | Office | class Office>private static Optional<Cloud> cloud = Optional.empty();
+            true  | Office | class Office>static final AtomicReference<Cloud> CLOUD = new AtomicReference<>();
+            true  | ATest  | abstract class ATest>protected static ActorTestKit kit;
+            false | ATest  | class ATest>private static Cloud cloud;
+            false | Office | class Office>static final int NODES = 3;
+            false | Office | class Office>static Cloud start() {
+            """)
+    void aSharedStaticFieldIsNoticed(boolean shares, String name, String text) {
+        assertEquals(shares, new TestSource(name, text.replaceFirst(">", "\n    ")).sharesStaticState());
+    }
+
+    @Test
     void seedsComeFromTestSeed() {
         assertEquals(List.of(), sources().filter(source -> UNFIXED_SEED.matcher(source.text()).find()).map(TestSource::name)
                 .toList());
@@ -202,8 +241,14 @@ class EveryTestRunsTest {
                 || (OTHER_TAG.matcher(text).find() && !source.isWhollyTagged())) {
             return false;
         }
-        return !HAS_TESTS.matcher(text).find() || ABSTRACT.matcher(text).find() || source.name().endsWith("Test")
+        return !HAS_TESTS.matcher(text).find() || source.isAbstract() || source.name().endsWith("Test")
                 || (source.name().endsWith("IT") && pom.contains("maven-failsafe-plugin"));
+    }
+
+    /** For each shard, its name and then its areas. */
+    private static List<List<String>> shards() throws IOException {
+        return Files.readAllLines(ROOT.resolve(".ci/shards")).stream().filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(line -> List.of(line.split("\\s+"))).toList();
     }
 
     private static Stream<TestSource> sources() {

@@ -21,6 +21,18 @@ record TestSource(String name, String text) {
     private static final Pattern AREA = Pattern.compile("^( *)@Tag\\(Area\\.(\\w+)\\)", Pattern.MULTILINE);
     private static final Pattern MEMBER =
             Pattern.compile("^ {4}@(Nested|\\w*Test(Factory)?)\\b.*(\\n {4}@.*)*", Pattern.MULTILINE);
+    private static final Pattern ABSTRACT = Pattern.compile("^(public )?(abstract class|@?interface) ", Pattern.MULTILINE);
+    private static final Pattern STATIC_VARIABLE =
+            Pattern.compile("^ {4}(\\w+ )?static (final AtomicReference<|(?!final ))[^(=;{]*[=;]", Pattern.MULTILINE);
+
+    boolean isAbstract() {
+        return ABSTRACT.matcher(text).find();
+    }
+
+    /** Whether it is a helper or a base class, and has a static field that tests can set. */
+    boolean sharesStaticState() {
+        return (isAbstract() || !isRunnable()) && STATIC_VARIABLE.matcher(text).find();
+    }
 
     /** Whether the build looks for tests in a class of this name. */
     boolean isRunnable() {
