@@ -24,7 +24,7 @@
 
   <build>
     <plugins>
-      <!-- The conformance tests hold the plug-ins of roles to the same contracts. -->
+      <!-- The system tests hold the plug-ins of roles to the same contracts. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <executions><execution>
