@@ -27,16 +27,51 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * What was released keeps working: this version opens the data directories that former ones left behind, with all that
  * is in them, and runs role packages that were compiled against them. It also restores their backups. The files are in
- * {@code src/test/resources/released}.
+ * {@code src/test/resources/released}. All clouds have the same ports, so they are in one class, whose tests run one by one.
  */
-@Tag(Area.PROMISES)
 class ReleasedCloudIT {
 
     private static final long WHOLE_TIMEOUT_MILLIS = 300_000;
     /** A setting that the deployment {@code words} was given; its package says 10 s. */
     private static final Duration VISIBILITY = Duration.ofSeconds(20);
 
+    @Test
+    @Tag(Area.PROMISES)
+    @Needs({Prerequisite.BUBBLEWRAP, Prerequisite.HUB, Prerequisite.NODE_JS, Prerequisite.POSTGRESQL_15, Prerequisite.RUNC,
+            Prerequisite.XZ})
+    void aCloudOfFormat30ServesAllThatIsInItAndRunsItsRoles(@TempDir Path home) throws IOException, InterruptedException {
+        try (LazuliCloud cloud = ReleasedCloud.unpack("format-30-three-nodes-killed.tar.xz")) {
+            cloud.keepLogs();
+            start(cloud);
+            checkStorageAndRoles(cloud, "docs", "papers");
+            new SampleServices(cloud, SampleServices.FORMAT_30).check(home);
+            SampleCompute compute = new SampleCompute(cloud);
+            compute.check();
+            compute.checkSnapshotByHand();
+            cloud.deleteLogs();
+        }
+    }
+
+    @Test
+    @Tag(Area.PROMISES)
+    @Needs({Prerequisite.BUBBLEWRAP, Prerequisite.HUB, Prerequisite.NODE_JS, Prerequisite.POSTGRESQL_15, Prerequisite.RUNC})
+    void aBackupOfFormat30BringsAllOfItsCloudBackAndReleasedPackagesRun(@TempDir Path backup, @TempDir Path home)
+            throws IOException, InterruptedException {
+        try (Cloud cloud = TestCloud.start(1)) {
+            cloud.keepLogs();
+            restoreAndCheckServices(cloud, "backup-of-format-30.tar.gz", SampleServices.FORMAT_30, backup, home);
+            SampleCompute compute = new SampleCompute(cloud);
+            compute.start();
+            compute.check();
+            new SampleRuntime(cloud).checkReleasedPackages();
+            runRolePackage(cloud, new SampleQueues(cloud.connectionString(cloud.nodeIds().getFirst())),
+                    ReleasedCloud.file("word-count-78f5267.jar"));
+            cloud.deleteLogs();
+        }
+    }
+
     @ParameterizedTest
+    @Tag(Area.FORMATS)
     @ValueSource(strings = {"format-1-one-node.tar.gz", "format-1-three-nodes-killed.tar.gz"})
     void aCloudOfFormat1ServesAllThatIsInItAndRunsItsRoles(String archive) throws IOException, InterruptedException {
         try (LazuliCloud cloud = ReleasedCloud.unpack(archive)) {
@@ -55,6 +90,7 @@ class ReleasedCloudIT {
     }
 
     @Test
+    @Tag(Area.FORMATS)
     void aCloudOfFormat7ServesAllThatIsInItAndRunsItsRoles() throws IOException, InterruptedException {
         try (LazuliCloud cloud = ReleasedCloud.unpack("format-7-three-nodes-killed.tar.gz")) {
             cloud.keepLogs();
@@ -65,6 +101,7 @@ class ReleasedCloudIT {
     }
 
     @Test
+    @Tag(Area.FORMATS)
     void aBackupOfFormat7BringsAllOfItsCloudBack(@TempDir Path backup) throws IOException, InterruptedException {
         try (Cloud cloud = TestCloud.start(1)) {
             cloud.keepLogs();
@@ -77,32 +114,39 @@ class ReleasedCloudIT {
     }
 
     @Test
+    @Tag(Area.FORMATS)
     @Needs({Prerequisite.BUBBLEWRAP, Prerequisite.NODE_JS, Prerequisite.POSTGRESQL_15, Prerequisite.XZ})
     void aCloudOfFormat17ServesAllThatIsInItAndRunsItsRoles(@TempDir Path home) throws IOException, InterruptedException {
         try (LazuliCloud cloud = ReleasedCloud.unpack("format-17-three-nodes-killed.tar.xz")) {
             cloud.keepLogs();
             start(cloud);
             checkStorageAndRoles(cloud, "docs", "papers");
-            new SampleServices(cloud).check(home);
+            new SampleServices(cloud, SampleServices.FORMAT_17).check(home);
             cloud.deleteLogs();
         }
     }
 
     @Test
+    @Tag(Area.FORMATS)
     @Needs({Prerequisite.BUBBLEWRAP, Prerequisite.NODE_JS, Prerequisite.POSTGRESQL_15})
     void aBackupOfFormat17BringsAllOfItsCloudBack(@TempDir Path backup, @TempDir Path home)
             throws IOException, InterruptedException {
         try (Cloud cloud = TestCloud.start(1)) {
             cloud.keepLogs();
-            restore(cloud, "backup-of-format-17.tar.gz", backup);
-            cloud.command("start", "order");
-            cloud.command("start", "greeter", "--project", "sales");
-            cloud.command("workflow", "hub", "resume", "--deployment", "order");
-            checkStorageAndRoles(cloud, "docs", "papers");
-            new SampleServices(cloud).check(home);
-            deployAgain(cloud, "order", "order-d80eaf68.jar");
+            restoreAndCheckServices(cloud, "backup-of-format-17.tar.gz", SampleServices.FORMAT_17, backup, home);
             cloud.deleteLogs();
         }
+    }
+
+    private static void restoreAndCheckServices(Cloud cloud, String archive, SampleServices.Written written, Path backup,
+            Path home) throws IOException, InterruptedException {
+        restore(cloud, archive, backup);
+        cloud.command("start", "order");
+        cloud.command("start", "greeter", "--project", "sales");
+        cloud.command("workflow", "hub", "resume", "--deployment", "order");
+        checkStorageAndRoles(cloud, "docs", "papers");
+        new SampleServices(cloud, written).check(home);
+        deployAgain(cloud, "order", "order-d80eaf68.jar");
     }
 
     private static void restore(Cloud cloud, String archive, Path backup) throws IOException, InterruptedException {
@@ -176,7 +220,7 @@ class ReleasedCloudIT {
                 () -> "'words' was deployed with visibility-seconds = 20; its line came back after " + hidden);
     }
 
-    private static void runRolePackage(LazuliCloud cloud, SampleQueues queues, Path jar) {
+    private static void runRolePackage(Cloud cloud, SampleQueues queues, Path jar) {
         cloud.command("deploy", jar.toString(), "--name", "former", "--count", "counter=1",
                 "--set", "counter.lines-queue=former-lines", "--set", "counter.totals-queue=former-totals");
         queues.putLine("former-lines");

@@ -8,12 +8,19 @@ import com.azure.storage.common.policy.RequestRetryOptions;
 import com.azure.storage.common.policy.RetryPolicyType;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
+import java.net.URI;
+import java.net.http.HttpClient.Version;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /** What all checks of the sample content share; {@code js/sample.mjs} writes that content and is its specification. */
@@ -37,6 +44,21 @@ final class Sample {
     static void assertSays(Cloud cloud, String text, String... command) {
         String said = cloud.command(command).text();
         assertTrue(said.contains(text), () -> List.of(command) + " lacks '" + text + "': " + said);
+    }
+
+    /** Waits until a visitor of the deployment's host gets this. The gateway is the proxy, so that no name is resolved. */
+    static void awaitPage(Cloud cloud, String deployment, String body) {
+        URI gateway = URI.create(cloud.gatewayEndpoint(cloud.nodeIds().getFirst()));
+        HttpRequest get = HttpRequest.newBuilder(URI.create("http://" + deployment + ".localhost:" + gateway.getPort() + "/"))
+                .timeout(Await.PATIENCE).build();
+        AtomicReference<String> last = new AtomicReference<>();
+        try (var visitor = java.net.http.HttpClient.newBuilder().version(Version.HTTP_1_1)
+                .proxy(ProxySelector.of(new InetSocketAddress(gateway.getHost(), gateway.getPort()))).build()) {
+            Await.until(() -> deployment + " answers '" + body + "' instead of '" + last.get() + "'", Await.PATIENCE, () -> {
+                last.set(visitor.sendAsync(get, HttpResponse.BodyHandlers.ofString()).join().body());
+                return last.get().equals(body);
+            });
+        }
     }
 
     static HttpClient http() {

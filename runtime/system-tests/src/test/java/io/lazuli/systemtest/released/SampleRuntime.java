@@ -47,7 +47,16 @@ final class SampleRuntime {
                 .flatMap(name -> cloud.command("ps", name, "--json").json().path("instances").findValuesAsText("state").stream())
                 .filter("Ready"::equals).count() == INSTANCES);
         checkCarts();
-        checkGuestbook();
+        checkGuestbook("ada-was-here");
+    }
+
+    /** After {@link #check}: gives the deployments the packages of format 7, and lets them work. */
+    void checkReleasedPackages() throws IOException {
+        cloud.command("deploy", ReleasedCloud.file("cart-11d8dcef.jar").toString(), "--name", "store", "--min-ready", "0");
+        assertEquals(8, ask("ключ", "{\"type\":\"Add\",\"item\":\"map\",\"count\":1}").at("/items/map").asInt());
+        cloud.command("deploy", ReleasedCloud.file("guestbook-11d8dcef.jar").toString(), "--name", "guestbook",
+                "--min-ready", "0");
+        checkGuestbook("ada-came-again");
     }
 
     private void checkCarts() {
@@ -67,10 +76,10 @@ final class SampleRuntime {
         return cloud.command("ask", "store/cart/" + key, command).json();
     }
 
-    private void checkGuestbook() throws IOException {
+    private void checkGuestbook(String id) throws IOException {
         ByteArrayOutputStream picture = new ByteArrayOutputStream();
         ImageIO.write(new BufferedImage(PICTURE_PIXELS, PICTURE_PIXELS, BufferedImage.TYPE_INT_RGB), "png", picture);
-        String form = "id=ada-was-here&name=Ada&picture="
+        String form = "id=" + id + "&name=Ada&picture="
                 + Base64.getUrlEncoder().withoutPadding().encodeToString(picture.toByteArray());
         String entries = cloud.status().at("/nodes/0/endpoints/gateway").asText() + "/.lazuli/roles/guestbook/web/entries";
         // A known id is answered with its entry.
