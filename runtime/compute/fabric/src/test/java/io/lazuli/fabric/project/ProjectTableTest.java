@@ -12,6 +12,9 @@ import io.lazuli.service.network.Destination;
 import io.lazuli.service.network.NetworkPolicy;
 import io.lazuli.service.network.ProjectNetwork;
 import io.lazuli.service.network.ProjectNetwork.SharedPort;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +35,13 @@ class ProjectTableTest {
         assertEquals(new NetworkPolicy(List.of(), List.of(), Map.of(),
                         Map.of("default", ProjectNetwork.DEFAULT, "blue", ProjectNetwork.DEFAULT)),
                 ProjectTable.of(Optional.of(table.text())).networkPolicy());
+    }
+
+    @Test
+    void aTableWithNetworksKeepsTheFormThatCloudsAndBackupsHave() throws IOException {
+        String stored = Files.readString(Path.of("src/test/resources/golden/projects.json")).strip();
+
+        assertEquals(stored, ProjectTable.of(Optional.of(stored)).text());
     }
 
     @Test
