@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.testsupport.Area;
-import io.lazuli.testsupport.Fixture;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -27,7 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Every test runs in {@code mvn verify}, among the promises, or in one area of one shard. This reads the sources and poms of all modules.
+ * Every test runs in {@code mvn verify}, among the promises, or in one area of one shard. This reads the sources and poms of all
+ * modules.
  */
 class EveryTestRunsTest {
 

@@ -171,7 +171,8 @@ class BackupIT {
         String container = node.at("/endpoints/blob").asText() + NumberedOrders.PATH;
         Map<String, String> headers = Map.of("x-ms-version", "2021-12-02", "x-ms-blob-type", "BlockBlob");
         return List.of(NumberedOrders.putsAt(node), NumberedOrders.insertsAt(node), new Operation("blob", "put", number ->
-                new Call(HttpMethod.PUT, container + "/" + number + NumberedOrders.SIGNATURE, headers, "content", answer -> { })));
+                new Call(HttpMethod.PUT, container + "/" + number + NumberedOrders.SIGNATURE, headers, "content",
+                        answer -> { })));
     }
 
     private BitSet stored(Cloud cloud) throws IOException, InterruptedException {

@@ -111,7 +111,8 @@ class UsageIT {
                 new Operation("blob", "put", number -> new Call(
                         HttpMethod.PUT, container + "/" + number + NumberedOrders.SIGNATURE, headers, "content", answer -> { })),
                 new Operation("read", "get", number -> new Call(
-                        HttpMethod.GET, container + NumberedOrders.SIGNATURE + "&restype=container", headers, "", answer -> { })));
+                        HttpMethod.GET, container + NumberedOrders.SIGNATURE + "&restype=container", headers, "",
+                        answer -> { })));
     }
 
     private static long count(ConstantRateClient.Report report, String service, boolean succeeded) {

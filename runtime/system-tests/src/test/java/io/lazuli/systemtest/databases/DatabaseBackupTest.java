@@ -10,7 +10,6 @@ import io.lazuli.database.engine.StoppedCopy;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.node.recover.RecoverCommand;
 import io.lazuli.testing.Await;
-import io.lazuli.testing.CommandLine;
 import io.lazuli.testing.DatabaseProcesses;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lazuli.systemtest.load.Broken;
-import io.lazuli.systemtest.load.ConstantRateClient;
 import io.lazuli.systemtest.load.ConstantRateClient.Operation;
 import io.lazuli.systemtest.load.ConstantRateClient.Report;
 import io.lazuli.systemtest.load.ConstantRateClient.Request;
