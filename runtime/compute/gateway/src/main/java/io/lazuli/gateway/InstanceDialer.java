@@ -81,7 +81,7 @@ final class InstanceDialer {
         boolean local = instance.host().equals(relays.map(GatewaySettings.Relays::own).orElse(shared.location.host()));
         boolean ownNetwork = instance.exposure().hasOwnNetwork();
         if (relays.isPresent() && !local) {
-            return port == instance.port() ? overLink(instance, attach) : withHandshake(instance, port, attach);
+            return overLink(instance, port, attach);
         }
         if (instance.relay().isPresent() && !instance.relay().node().equals(shared.location.node())) {
             HostPort relay = HostPort.parse(instance.relay().address());
@@ -115,12 +115,12 @@ final class InstanceDialer {
         });
     }
 
-    private Future<?> overLink(WebInstance instance, Consumer<Channel> attach) {
+    private Future<?> overLink(WebInstance instance, int port, Consumer<Channel> attach) {
         String sandbox = instance.exposure().hasOwnNetwork() ? instance.key().deployment() : "";
         Promise<Void> ended = eventLoop.newPromise();
-        linksTo(instance.host()).connect(new LinkTarget(instance.port(), sandbox), attach).addListener(outcome -> {
+        linksTo(instance.host()).connect(new LinkTarget(instance.port(), sandbox, port), attach).addListener(outcome -> {
             if (outcome.getNow() == LinkPool.Outcome.DECLINED) {
-                withHandshake(instance, instance.port(), attach).addListener(done -> ended.setSuccess(null));
+                withHandshake(instance, port, attach).addListener(done -> ended.setSuccess(null));
             } else {
                 ended.setSuccess(null);
             }
@@ -128,7 +128,7 @@ final class InstanceDialer {
         return ended;
     }
 
-    /** For TCP ports, whose directions end one by one, and for relays that take no link. */
+    /** For relays that take no link, or none for TCP ports. */
     private Future<?> withHandshake(WebInstance instance, int port, Consumer<Channel> attach) {
         NodeTls tls = relays.orElseThrow().tls();
         HostPort relay = HostPort.parse(instance.host());

@@ -18,9 +18,11 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.net.certificate.Certificates;
 import io.lazuli.net.certificate.Identity;
 import io.lazuli.net.certificate.Issuer;
+import io.lazuli.net.certificate.KeyStores;
 import io.lazuli.net.relay.LinkPool;
 import io.lazuli.net.relay.PortRelay;
 import io.lazuli.net.relay.RelayCall;
+import io.lazuli.net.tls.LinkEngines;
 import io.lazuli.net.tls.NetLimits;
 import io.lazuli.net.tls.NodeCredentials;
 import io.lazuli.net.tls.NodeTls;
@@ -32,11 +34,14 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslEngine;
 import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -53,6 +58,12 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLServerSocket;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,6 +81,8 @@ class RelayLinkTest extends GatewayFixture {
     private static final Instant TOMORROW = Instant.now().plus(Duration.ofDays(1));
     private static final NodeId NODE = new NodeId("node-1");
     private static final String OWN_RELAY = LOOPBACK + ":1";
+    private static final byte[] READY_FRAME = {1, 0, 0, 0, 0, 0, 0, 0, 0};
+    private static final int OPEN_FRAME_TYPE = 2;
 
     private final VertxInternal nativeLoops = NativeLoops.create(1);
     private VertxInternal loops = nativeLoops;
@@ -200,6 +213,60 @@ class RelayLinkTest extends GatewayFixture {
         talk(dial(sandboxed(listed)).orElseThrow());
         talk(dial(sandboxed(listed)).orElseThrow());
         assertEquals(1, tap.handshakes());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true"})
+    @EnabledOnOs(OS.LINUX)
+    void connectionsToTcpPortsCostNoHandshake(boolean nativeGateway, boolean nativeRelay) throws Exception {
+        gatewayTls = tls(identity(CA, LOOPBACK), nativeGateway);
+        relayTls = tls(identity(CA, LOOPBACK), nativeRelay);
+        startRelay(true);
+        for (CompletableFuture<Optional<Channel>> call : Stream.generate(this::dialTcp).limit(24).toList()) {
+            assertTrue(await(call).isPresent());
+        }
+        assertEquals(60_000, await(dialTcp()).orElseThrow().parent().config().getOption(EpollChannelOption.TCP_USER_TIMEOUT));
+        assertEquals(1, tap.handshakes());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @EnabledOnOs(OS.LINUX)
+    void aRevokedPeerLosesItsTcpConnectionsAndGetsNoMore(boolean byRelay) throws Exception {
+        startRelay(true);
+        assertTrue(await(dialTcp()).isPresent());
+        Wire server = first.accept();
+        (byRelay ? relayTls : gatewayTls)
+                .revoke(List.of(Certificates.serial((byRelay ? gatewayTls : relayTls).credentials().identity().certificate())));
+        assertEquals("cut", heard.take());
+        NetworkFixture.assertReset(server);
+        assertEquals(Optional.empty(), await(dialTcp()));
+    }
+
+    @Test
+    void aRelayWhoseLinksLackTcpPortsGetsAHandshakeForThemAndKeepsItsLink() throws Exception {
+        SSLServerSocket relay = closedLater((SSLServerSocket) plainTls().getServerSocketFactory()
+                .createServerSocket(0, 2, InetAddress.getByName(LOOPBACK)));
+        relay.setSSLParameters(withoutTcpPorts());
+        tap.relayPort = relay.getLocalPort();
+        CompletableFuture<Optional<Channel>> call = dialTcp();
+        Wire link = closedLater(new Wire(relay.accept())).send(READY_FRAME);
+        Wire own = closedLater(new Wire(relay.accept()));
+        assertEquals(NetworkFixture.DECLARED, ByteBuffer.wrap(own.input().readNBytes(128)).getShort(4));
+        own.send(new byte[] {1});
+        assertTrue(await(call).isPresent());
+
+        dial(first.ready(), first.ready().port());
+        assertEquals(OPEN_FRAME_TYPE, link.input().read());
+    }
+
+    @Test
+    void aGatewayWhoseLinksLackTcpPortsGetsItsLink() throws Exception {
+        startRelay(true);
+        SSLSocket link = closedLater((SSLSocket) plainTls().getSocketFactory().createSocket(LOOPBACK, tap.port()));
+        link.setSSLParameters(withoutTcpPorts());
+        assertArrayEquals(READY_FRAME, new Wire(link).input().readNBytes(READY_FRAME.length));
+        assertEquals("lazuli-link/1", link.getApplicationProtocol());
     }
 
     @Test
@@ -378,6 +445,17 @@ class RelayLinkTest extends GatewayFixture {
         return authority.issuer().issueToNode(NODE, List.of(host), TOMORROW);
     }
 
+    private static SSLContext plainTls() {
+        return KeyStores.context(Optional.of(identity(CA, LOOPBACK)), KeyStores.trusting(List.of(CA.root())));
+    }
+
+    private static SSLParameters withoutTcpPorts() {
+        SSLParameters parameters = new SSLParameters();
+        parameters.setServerNames(List.of(new SNIHostName(LinkEngines.SERVER_NAME)));
+        parameters.setApplicationProtocols(new String[] {"lazuli-link/1"});
+        return parameters;
+    }
+
     private static NodeTls tls(Identity own, boolean nativeLinks) {
         return new NodeTls(
                 new NodeCredentials(own, List.of(CA.root())), NetLimits.of(ConfigFactory.defaultReference()), nativeLinks);
@@ -459,13 +537,23 @@ class RelayLinkTest extends GatewayFixture {
     }
 
     private Optional<Channel> dial(WebInstance instance) throws Exception {
+        return await(dial(instance, instance.port()));
+    }
+
+    /** To a TCP port of a sandbox, which leads to the first instance. */
+    private CompletableFuture<Optional<Channel>> dialTcp() {
+        sandboxes.serve(first.ready().port(), NetworkFixture.DECLARED, first.ready().port());
+        return dial(sandboxed(first.ready()), NetworkFixture.DECLARED);
+    }
+
+    private CompletableFuture<Optional<Channel>> dial(WebInstance instance, int innerPort) {
         AtomicReference<Channel> made = new AtomicReference<>();
         CompletableFuture<Optional<Channel>> ended = new CompletableFuture<>();
-        loop.execute(() -> dialer().connect(instance, instance.port(), channel -> {
+        loop.execute(() -> dialer().connect(instance, innerPort, channel -> {
             made.set(channel);
             channel.pipeline().addLast(new Recorder());
         }, () -> ended.complete(Optional.ofNullable(made.get()).filter(Channel::isActive))));
-        return await(ended);
+        return ended;
     }
 
     /** The first instance speaks first, gets a reply, and closes. */

@@ -3,6 +3,7 @@ package io.lazuli.net.listen;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioChannelOption;
+import java.util.concurrent.TimeUnit;
 import jdk.net.ExtendedSocketOptions;
 
 /** Ends an idle connection about a minute after its peer's machine has gone. The system's own default is two hours. */
@@ -23,5 +24,11 @@ public final class KeepAlive {
         channel.config().setOption(EpollChannels.option("TCP_KEEPIDLE"), IDLE_SECONDS);
         channel.config().setOption(EpollChannels.option("TCP_KEEPINTVL"), INTERVAL_SECONDS);
         channel.config().setOption(EpollChannels.option("TCP_KEEPCNT"), PROBES);
+    }
+
+    /** Sets the same limit while sent bytes are unacknowledged, when no probe leaves. Only for a peer that always reads. */
+    public static void limitRetransmission(Channel channel) {
+        channel.config().setOption(EpollChannels.option("TCP_USER_TIMEOUT"),
+                (int) TimeUnit.SECONDS.toMillis(IDLE_SECONDS + PROBES * INTERVAL_SECONDS));
     }
 }

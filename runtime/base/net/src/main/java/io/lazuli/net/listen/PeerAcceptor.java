@@ -113,8 +113,8 @@ public final class PeerAcceptor implements Acceptor {
             channel.attr(PEER).set(peer);
             channel.closeFuture().addListener(closed -> peer.close());
             if (mayBeLink) {
-                channel.pipeline().fireUserEventTriggered(
-                        LinkEngines.PROTOCOL.equals(handler.applicationProtocol()) ? LinkOffer.AGREED : LinkOffer.DECLINED);
+                boolean agreed = LinkEngines.PROTOCOLS.stream().anyMatch(known -> known.equals(handler.applicationProtocol()));
+                channel.pipeline().fireUserEventTriggered(agreed ? LinkOffer.AGREED : LinkOffer.DECLINED);
             }
         }
 

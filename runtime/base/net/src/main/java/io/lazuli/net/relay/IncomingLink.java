@@ -36,12 +36,12 @@ final class IncomingLink extends Link {
     void controlReceived(LinkFrame frame, int id, ByteBuf payload) {
         if (frame == LinkFrame.RETIRED) {
             abort();
-        } else if (frame != LinkFrame.OPEN || id <= lastId) {
+        } else if ((frame != LinkFrame.OPEN && frame != LinkFrame.OPEN_TCP) || id <= lastId) {
             throw unexpected(frame);
         } else if (retired || !isUsable()) {
             retire();
         } else {
-            open(id, LinkTarget.decode(payload));
+            open(id, LinkTarget.decode(frame, payload));
         }
     }
 
@@ -64,7 +64,7 @@ final class IncomingLink extends Link {
             server.getNow().close();
         } else {
             writer().write(LinkFrame.REACHED, id);
-            relay.join(beginConnection(id, LinkFrame.RESET), server.getNow(), true);
+            relay.join(beginConnection(id, LinkFrame.RESET), server.getNow(), !target.isTcp());
         }
     }
 

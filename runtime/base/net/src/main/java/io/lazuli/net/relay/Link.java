@@ -1,5 +1,6 @@
 package io.lazuli.net.relay;
 
+import io.lazuli.net.listen.KeepAlive;
 import io.lazuli.net.listen.PeerAcceptor;
 import io.lazuli.net.listen.TlsChannels;
 import io.lazuli.net.tls.NodeTls;
@@ -50,6 +51,7 @@ abstract sealed class Link extends ChannelInboundHandlerAdapter permits Incoming
     public void handlerAdded(ChannelHandlerContext context) {
         socket = context.channel();
         writer = new LinkWriter(socket);
+        KeepAlive.limitRetransmission(socket);
     }
 
     final Channel socket() {
@@ -125,8 +127,9 @@ abstract sealed class Link extends ChannelInboundHandlerAdapter permits Incoming
             case CREDIT -> connection.ifPresent(open -> open.creditReceived(payload.readUnsignedInt()));
             case NARROW -> connection.ifPresent(LinkChannel::narrowReceived);
             case QUICKACK -> connection.ifPresent(open -> open.pipeline().fireUserEventTriggered(frame));
+            case SHUTDOWN -> connection.ifPresent(LinkChannel::shutdownReceived);
             case END, RESET -> connection.ifPresent(open -> open.endReceived(frame));
-            case READY, OPEN, ACCEPTED, REACHED, REFUSED, RETIRED -> controlReceived(frame, id, payload);
+            case READY, OPEN, OPEN_TCP, ACCEPTED, REACHED, REFUSED, RETIRED -> controlReceived(frame, id, payload);
         }
     }
 

@@ -5,12 +5,14 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.AbstractChannel;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelMetadata;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.DefaultChannelConfig;
 import io.netty.channel.EventLoop;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.util.concurrent.Future;
@@ -34,6 +36,8 @@ final class LinkChannel extends AbstractChannel {
     /** Null unless it is scheduled. */
     private Future<?> idleCheck;
     private boolean open = true;
+    private boolean halfCloses;
+    private boolean inputEnded;
     private boolean readRequested;
     private boolean readIncomplete;
     private boolean writeIncomplete;
@@ -45,6 +49,10 @@ final class LinkChannel extends AbstractChannel {
         public <T> boolean setOption(ChannelOption<T> option, T value) {
             if (option.equals(RelayedConnection.EPOLL_QUICKACK) && isConnected()) {
                 writer.write(LinkFrame.QUICKACK, id);
+                return true;
+            }
+            if (option.equals(ChannelOption.ALLOW_HALF_CLOSURE)) {
+                halfCloses = Boolean.TRUE.equals(value);
                 return true;
             }
             return super.setOption(option, value);
@@ -63,8 +71,9 @@ final class LinkChannel extends AbstractChannel {
         return open && peersLastFrame == null;
     }
 
+    /** As with epoll, a pause does not hide the end of a connection that may half-close. The window bounds what comes then. */
     private boolean isReading() {
-        return open && (readRequested || config.isAutoRead());
+        return open && (readRequested || config.isAutoRead() || (halfCloses && inputEnded));
     }
 
     /** {@link #completeRead} must follow. */
@@ -122,9 +131,27 @@ final class LinkChannel extends AbstractChannel {
         }
     }
 
+    void shutdownReceived() {
+        if (!halfCloses) {
+            throw Link.unexpected(LinkFrame.SHUTDOWN);
+        }
+        inputEnded = true;
+        deliverQueued();
+        pipeline().fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
+    }
+
+    /** All data must have been written. */
+    ChannelFuture shutdownOutput() {
+        if (isConnected()) {
+            writer.write(LinkFrame.SHUTDOWN, id);
+        }
+        return newSucceededFuture();
+    }
+
     /** The handlers learn of it behind the queued data. What they write until then is dropped. */
     void endReceived(LinkFrame frame) {
         peersLastFrame = frame;
+        inputEnded = true;
         pipeline().fireUserEventTriggered(frame);
         deliverQueued();
         resumeWriting();
@@ -132,7 +159,8 @@ final class LinkChannel extends AbstractChannel {
 
     void linkLost() {
         if (isConnected()) {
-            completeRead();
+            inputEnded = true;
+            deliverQueued();
             end();
         }
     }

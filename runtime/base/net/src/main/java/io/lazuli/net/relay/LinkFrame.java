@@ -26,7 +26,11 @@ enum LinkFrame {
     /** The caller waits for the rest of an answer, so the relay should acknowledge the server's bytes. */
     QUICKACK(11),
     /** The sender has little to send, and gives back the extra credit of a wide window. */
-    NARROW(12);
+    NARROW(12),
+    /** As {@code OPEN}, for a TCP port. Only {@code lazuli-link/2} has it. Each end closes this connection with {@code RESET}. */
+    OPEN_TCP(13),
+    /** The sender's direction of a connection to a TCP port has ended regularly. The sender goes on reading. */
+    SHUTDOWN(14);
 
     static final int HEADER_BYTES = 1 + 2 * Integer.BYTES;
 
@@ -50,9 +54,10 @@ enum LinkFrame {
     private boolean allows(int payloadBytes) {
         return switch (this) {
             case OPEN -> payloadBytes >= LinkTarget.MIN_BYTES && payloadBytes <= LinkTarget.MAX_BYTES;
+            case OPEN_TCP -> payloadBytes >= LinkTarget.MIN_TCP_BYTES && payloadBytes <= LinkTarget.MAX_BYTES;
             case DATA -> payloadBytes > 0;
             case CREDIT -> payloadBytes == Integer.BYTES;
-            case READY, REACHED, REFUSED, END, RESET, ACCEPTED, RETIRED, QUICKACK, NARROW -> payloadBytes == 0;
+            case READY, REACHED, REFUSED, END, RESET, ACCEPTED, RETIRED, QUICKACK, NARROW, SHUTDOWN -> payloadBytes == 0;
         };
     }
 

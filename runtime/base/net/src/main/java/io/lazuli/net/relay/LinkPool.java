@@ -34,7 +34,7 @@ public final class LinkPool {
         CONNECTED,
         /** Nothing has been sent to the server. */
         FAILED,
-        /** The relay takes no link, so the caller needs a {@link RelayCall}. */
+        /** The relay takes no link, or none for TCP ports, so the caller needs a {@link RelayCall}. */
         DECLINED
     }
 

@@ -1,6 +1,7 @@
 package io.lazuli.net.relay;
 
 import io.lazuli.net.listen.PeerAcceptor;
+import io.lazuli.net.tls.LinkEngines;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandler;
@@ -23,6 +24,7 @@ final class OutgoingLink extends Link {
     private int lastId;
     private int lastAcceptedId;
     private boolean ready;
+    private boolean carriesTcp;
     private boolean retired;
 
     /** The relay has {@code timeoutNanos} for each of its replies. */
@@ -44,12 +46,16 @@ final class OutgoingLink extends Link {
     }
 
     void open(LinkPool.Call call) {
+        if (ready && !carriesTcp && call.target().isTcp()) {
+            call.end(LinkPool.Outcome.DECLINED);
+            return;
+        }
         int id = ++lastId;
         calls.put(id, call);
         if (ready) {
             cancelDeadline();
             ByteBuf target = call.target().encode();
-            writer().write(LinkFrame.OPEN, id, target, target.readableBytes());
+            writer().write(call.target().isTcp() ? LinkFrame.OPEN_TCP : LinkFrame.OPEN, id, target, target.readableBytes());
             socket().eventLoop().schedule(() -> retireUnlessAccepted(id), timeoutNanos, TimeUnit.NANOSECONDS);
         }
     }
@@ -89,14 +95,14 @@ final class OutgoingLink extends Link {
             case ACCEPTED -> lastAcceptedId = id;
             case REACHED, REFUSED -> answered(id, frame == LinkFrame.REACHED);
             case RETIRED -> retire();
-            case OPEN, DATA, END, RESET, CREDIT, QUICKACK, NARROW -> throw unexpected(frame);
+            case OPEN, OPEN_TCP, DATA, END, RESET, CREDIT, QUICKACK, NARROW, SHUTDOWN -> throw unexpected(frame);
         }
     }
 
     private void answered(int id, boolean reached) {
         LinkPool.Call call = calls.remove(id);
         if (reached && call != null && call.isWaiting()) {
-            call.succeed(beginConnection(id, LinkFrame.END));
+            call.succeed(beginConnection(id, call.target().isTcp() ? LinkFrame.RESET : LinkFrame.END));
         } else if (reached) {
             writer().write(LinkFrame.RESET, id);
         } else if (call != null) {
@@ -124,6 +130,7 @@ final class OutgoingLink extends Link {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event == PeerAcceptor.LinkOffer.AGREED) {
+            carriesTcp = LinkEngines.WITH_TCP.equals(context.pipeline().get(SslHandler.class).applicationProtocol());
             abortAfter(timeoutNanos);
         } else if (event == PeerAcceptor.LinkOffer.DECLINED) {
             pool.declined("it is of an earlier version");

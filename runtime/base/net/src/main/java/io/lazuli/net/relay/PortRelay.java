@@ -46,7 +46,7 @@ import java.util.function.IntPredicate;
  * <p>For a server in a sandbox's own network the caller sends port 0, the two ports of {@link SandboxConnector#connect},
  * and the name of the deployment, padded with zeros. A relay without TLS takes only this form, followed by its key.
  *
- * <p>A caller may instead ask in its handshake for a {@link Link}, which carries many connections to HTTP servers at once.
+ * <p>A caller may instead ask in its handshake for a {@link Link}, which carries many connections at once.
  */
 public final class PortRelay {
 
@@ -141,8 +141,9 @@ public final class PortRelay {
             log.refused(caller.remoteAddress(), reason);
             return caller.eventLoop().newFailedFuture(new IOException(reason));
         }
-        Future<Channel> server = target.deployment().isEmpty() ? connectToLoopback(caller.eventLoop(), target.port())
-                : sandboxes.connect(caller.eventLoop(), target.deployment(), target.port(), target.port());
+        Future<Channel> server = target.deployment().isEmpty() && !target.isTcp()
+                ? connectToLoopback(caller.eventLoop(), target.port())
+                : sandboxes.connect(caller.eventLoop(), target.deployment(), target.port(), target.innerPort());
         return server.addListener(done -> {
             if (server.isSuccess()) {
                 server.getNow().closeFuture().addListener(closed -> connections.release());

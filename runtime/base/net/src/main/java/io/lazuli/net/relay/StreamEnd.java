@@ -7,6 +7,7 @@ import io.lazuli.net.listen.TlsChannels;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -177,7 +178,7 @@ public final class StreamEnd extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Nodes end a direction only by the closing alert of TLS. So the end of TCP tells that a node has died. */
+    /** A socket between nodes ends a direction only by the closing alert of TLS. So the end of TCP tells that a node has died. */
     private boolean isBetweenNodes() {
         return PeerAcceptor.peerOf(channel).isPresent();
     }
@@ -197,13 +198,20 @@ public final class StreamEnd extends ChannelInboundHandlerAdapter {
     private void endOutput() {
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(onWritten).addListener(flushed -> {
             if (flushed.isSuccess()) {
-                SslHandler tls = channel.pipeline().get(SslHandler.class);
-                (tls == null ? ((DuplexChannel) channel).shutdownOutput() : tls.closeOutbound()).addListener(sent -> {
+                shutdownOutput().addListener(sent -> {
                     outputEnded = true;
                     closeIfEnded();
                 });
             }
         });
+    }
+
+    private ChannelFuture shutdownOutput() {
+        if (channel instanceof LinkChannel linked) {
+            return linked.shutdownOutput();
+        }
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        return tls == null ? ((DuplexChannel) channel).shutdownOutput() : tls.closeOutbound();
     }
 
     private void closeIfEnded() {

@@ -21,15 +21,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The TLS of links to relays, for one generation of {@link NodeTls}. A link never ends one direction alone, so it can have the
- * native engine. Any thread.
+ * The TLS of links to relays, for one generation of {@link NodeTls}. Its socket never ends one direction alone, so it can have
+ * the native engine. Any thread.
  */
 public final class LinkEngines {
 
     /** A caller asks for a link by this name, because the relay must choose its engine before the handshake. */
     public static final String SERVER_NAME = "link.lazuli.invalid";
-    /** A relay agrees by this protocol of ALPN. An older one names none. */
-    public static final String PROTOCOL = "lazuli-link/1";
+    /** The protocol of a link that also carries connections to TCP ports. */
+    public static final String WITH_TCP = "lazuli-link/2";
+    /** A relay agrees by one of these protocols of ALPN, the best first. One without links names none. */
+    public static final List<String> PROTOCOLS = List.of(WITH_TCP, "lazuli-link/1");
 
     private static final Logger LOG = LoggerFactory.getLogger(LinkEngines.class);
 
@@ -66,7 +68,7 @@ public final class LinkEngines {
                     .ciphers(provider == SslProvider.JDK ? NodeTls.CIPHERS : null)
                     .applicationProtocolConfig(new ApplicationProtocolConfig(ApplicationProtocolConfig.Protocol.ALPN,
                             ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
-                            ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT, PROTOCOL))
+                            ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT, PROTOCOLS))
                     .build();
             if (context.sessionContext() instanceof OpenSslSessionContext sessions) {
                 sessions.setSessionCacheEnabled(false);

@@ -7,13 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.CorruptedFrameException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -155,6 +158,25 @@ class LinkChannelTest {
     }
 
     @Test
+    void aPausedTcpConnectionGetsItsDataAndThenEachKindOfEnd() {
+        List<Consumer<LinkChannel>> ends =
+                List.of(LinkChannel::shutdownReceived, paused -> paused.endReceived(LinkFrame.RESET), LinkChannel::linkLost);
+        for (Consumer<LinkChannel> end : ends) {
+            LinkChannel connection = open();
+            connection.config().setAutoRead(false).setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+            receive(connection, 5);
+            heard.add("paused");
+            end.accept(connection);
+        }
+        assertEquals(List.of("paused", "5", "shutdown", "paused", "5", "cut", "closed", "paused", "5", "cut", "closed"), heard);
+    }
+
+    @Test
+    void aConnectionForHttpCannotBeHalfClosed() {
+        assertThrows(CorruptedFrameException.class, open()::shutdownReceived);
+    }
+
+    @Test
     void theWishForAQuickAcknowledgementIsPassedOn() {
         open().config().setOption(RelayedConnection.EPOLL_QUICKACK, true);
         assertEquals(List.of("QUICKACK 1 0"), sent());
@@ -169,6 +191,13 @@ class LinkChannelTest {
             @Override
             protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
                 heard.add(String.valueOf(bytes.readableBytes()));
+            }
+
+            @Override
+            public void userEventTriggered(ChannelHandlerContext context, Object event) {
+                if (event instanceof ChannelInputShutdownEvent) {
+                    heard.add("shutdown");
+                }
             }
 
             @Override

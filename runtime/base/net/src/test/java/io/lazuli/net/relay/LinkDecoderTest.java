@@ -25,6 +25,7 @@ class LinkDecoderTest {
             byte[] payload = new byte[switch (frame) {
                 case DATA -> random.nextInt(1, 300);
                 case OPEN -> random.nextInt(LinkTarget.MIN_BYTES, LinkTarget.MAX_BYTES + 1);
+                case OPEN_TCP -> random.nextInt(LinkTarget.MIN_TCP_BYTES, LinkTarget.MAX_BYTES + 1);
                 case CREDIT -> Integer.BYTES;
                 default -> 0;
             }];
@@ -43,12 +44,15 @@ class LinkDecoderTest {
                         + "050000000100000001ff 060000000100000000 070000000300000000 08000000040000000400008000"
                         + "090000000500000000 0a0000000000000000 0b0000000600000000")));
         assertEquals("NARROW7()", decode(bytes("0c0000000700000000")));
-        assertEquals(new LinkTarget(50_000, "a"), LinkTarget.decode(bytes("c35061")));
+        assertEquals("OPEN_TCP8(c3500016)SHUTDOWN8()", decode(bytes("0d0000000800000004c3500016 0e0000000800000000")));
+        assertEquals(new LinkTarget(50_000, "a", 50_000), LinkTarget.decode(LinkFrame.OPEN, bytes("c35061")));
+        assertEquals(new LinkTarget(50_000, "a", 22), LinkTarget.decode(LinkFrame.OPEN_TCP, bytes("c350001661")));
     }
 
     @Test
     void unknownTypesAndWrongLengthsAreRefused() {
-        for (String header : List.of("0d00000000", "0200000001", "0200000081", "0500000000", "05ffffffff", "0600000001")) {
+        for (String header : List.of("0f00000000", "0200000001", "0200000081", "0500000000", "05ffffffff", "0600000001",
+                "0d00000003", "0d00000081", "0e00000001")) {
             String withId = header.substring(0, 2) + "00000001" + header.substring(2);
             assertThrows(CorruptedFrameException.class, () -> decode(bytes(withId)), header);
         }
