@@ -14,12 +14,13 @@ final class DialPacer {
     /** A server that has not answered after this time has most likely accepted the connection. */
     static final long TURN_MILLIS = 20;
 
+    /** Only its order is used, and neither its times nor its count of failures. */
     private final DialQueue<Channel> dials = new DialQueue<>();
 
     /** Runs {@code dial} now, or when an earlier turn of this client has ended. */
     Turn enter(Channel client, Runnable dial) {
         Turn turn = new Turn(client, dial);
-        dials.enter(client, turn);
+        dials.enter(client, turn, 0);
         return turn;
     }
 
@@ -47,7 +48,7 @@ final class DialPacer {
             if (timeout != null) {
                 timeout.cancel(false);
             }
-            dials.leave(client, this);
+            dials.leave(client, this, DialQueue.End.GIVEN_UP);
         }
     }
 }

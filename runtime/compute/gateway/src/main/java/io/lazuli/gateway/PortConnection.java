@@ -6,6 +6,7 @@ import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.gateway.routing.Upstream;
 import io.lazuli.gateway.tcp.BrowserGuard;
+import io.lazuli.gateway.tcp.DialQueue;
 import io.lazuli.gateway.tcp.PortCounters;
 import io.lazuli.gateway.tcp.PortRefusal;
 import io.lazuli.gateway.tcp.PortRoute;
@@ -15,6 +16,7 @@ import io.lazuli.net.relay.StreamEnd;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,8 +31,6 @@ final class PortConnection implements BufferedConnection {
     private static final Logger LOG = LoggerFactory.getLogger(PortConnection.class);
     /** The last bytes of an instance may arrive after the news of its end. */
     private static final long LOST_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** For the turn of one attempt, and its end. */
-    private static final long MAX_DIAL_WAIT_NANOS = TimeUnit.SECONDS.toNanos(60);
     /** After so long a connection to any port also goes to a starting instance, which may wait for it to become Ready. */
     private static final long READY_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -94,11 +94,17 @@ final class PortConnection implements BufferedConnection {
     }
 
     private void dispatch(long nowNanos) {
-        state = State.WAITING;
         RouteTable table = shared.table;
         ServedRole role = table.role(route.role()).only(listed -> portOf(listed, table).isPresent());
+        List<WebInstance> full = state != State.NEW ? List.of()
+                : role.ready().stream().filter(ready -> loop.portDials.isFull(ready, nowNanos)).map(Upstream::listed).toList();
+        if (!full.isEmpty() && full.size() == role.ready().size()) {
+            refuse(PortRefusal.LIMIT, "takes connections too slowly");
+            return;
+        }
+        state = State.WAITING;
         countIn(role.demand(), nowNanos);
-        upstream = attempts.acquire(role, null, nowNanos);
+        upstream = attempts.acquire(role.only(listed -> !full.contains(listed)), null, nowNanos);
         if (upstream == null && role.ready().isEmpty() && route instanceof PortRoute.AnyPort any
                 && (any.fromStarting() || attempts.waitedNanos(nowNanos) >= READY_WAIT_NANOS)) {
             upstream = attempts.acquireStarting(table.starting(role));
@@ -142,7 +148,7 @@ final class PortConnection implements BufferedConnection {
                 attempt.attach(created);
                 created.closeFuture().addListener(closed -> endIfClosed());
             }, () -> connectEnded(attempt, listed));
-            loop.portDials.enter(upstream, dial);
+            loop.portDials.enter(upstream, dial, loop.nowNanos());
         }, this::tryAnother);
     }
 
@@ -155,7 +161,7 @@ final class PortConnection implements BufferedConnection {
             return;
         }
         state = State.JOINED;
-        loop.portDials.leave(upstream, dial);
+        loop.portDials.leave(upstream, dial, DialQueue.End.CONNECTED);
         leaveHold();
         progressAtNanos = loop.nowNanos();
         shared.portTraffic.passed(route.role().deployment(), 1, 0, 0);
@@ -166,7 +172,7 @@ final class PortConnection implements BufferedConnection {
 
     private void tryAnother() {
         attempts.failed(upstream, loop.nowNanos());
-        leaveUpstream();
+        leaveUpstream(DialQueue.End.FAILED);
         dispatch(loop.nowNanos());
     }
 
@@ -177,10 +183,8 @@ final class PortConnection implements BufferedConnection {
                 case NEW, ENDED -> { }
                 case WAITING -> dispatch(nowNanos);
                 case CONNECTING -> {
-                    if (upstream.availability() == Upstream.Availability.LOST) {
+                    if (upstream.availability() == Upstream.Availability.LOST || loop.portDials.waitsInVain(upstream, dial)) {
                         tryAnother();
-                    } else if (silentNanos(nowNanos) >= MAX_DIAL_WAIT_NANOS) {
-                        refuse(PortRefusal.LIMIT, "takes connections too slowly");
                     }
                 }
                 case JOINED -> reviewJoined(nowNanos);
@@ -235,8 +239,9 @@ final class PortConnection implements BufferedConnection {
         if (state != State.ENDED) {
             counters.refused(refusal);
             PortCounters.Key key = route.key();
-            joined.completeExceptionally(
-                    new IOException(key.deployment() + "/" + key.role() + " " + reason + " for port " + key.port()));
+            String message = key.deployment() + "/" + key.role() + " " + reason + " for port " + key.port();
+            shared.portRefusals.get(refusal).refused(channel.remoteAddress(), message);
+            joined.completeExceptionally(new IOException(message));
             cut();
         }
     }
@@ -272,7 +277,7 @@ final class PortConnection implements BufferedConnection {
         countIn(null, loop.nowNanos());
         loop.remove(this);
         releaseLimits.run();
-        leaveUpstream();
+        leaveUpstream(DialQueue.End.GIVEN_UP);
     }
 
     private void countIn(RoleDemand demand, long nowNanos) {
@@ -289,11 +294,11 @@ final class PortConnection implements BufferedConnection {
         }
     }
 
-    private void leaveUpstream() {
+    private void leaveUpstream(DialQueue.End end) {
         if (upstream != null) {
             StreamEnd left = instance;
             instance = null;
-            loop.portDials.leave(upstream, dial);
+            loop.portDials.leave(upstream, dial, end);
             upstream.release();
             upstream = null;
             left.reset();

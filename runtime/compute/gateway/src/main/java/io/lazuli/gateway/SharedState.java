@@ -7,11 +7,14 @@ import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.gateway.signin.Origins;
 import io.lazuli.gateway.signin.SignInCheck;
 import io.lazuli.gateway.tcp.PortLimiter;
+import io.lazuli.gateway.tcp.PortRefusal;
 import io.lazuli.gateway.visits.VisitCounters;
 import io.lazuli.host.EntityShortcut;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.config.JvmFacts;
+import io.lazuli.net.listen.RefusalLog;
 import io.lazuli.net.relay.SandboxConnector;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -36,6 +39,9 @@ final class SharedState {
     /** For connections that were held, found the port nearly full afterwards, and end with their answer. */
     final Semaphore extraConnections;
     final PortLimiter portLimiter;
+    /** One for each reason, so that a frequent one hides no other. */
+    final Map<PortRefusal, RefusalLog> portRefusals =
+            Stream.of(PortRefusal.values()).collect(Collectors.toUnmodifiableMap(reason -> reason, any -> new RefusalLog("TCP")));
     final RateLimiter rateLimiter = new RateLimiter();
     final NodeAddresses nodeAddresses = new NodeAddresses();
     final Semaphore gzipEncoders = new Semaphore(GzipEncoder.MAX_OPEN);

@@ -12,12 +12,19 @@ import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Leads the ports of sandboxes to servers of the test on loopback. */
 final class FakeSandboxes implements SandboxConnector {
 
     private final Map<List<Integer>, Integer> servers = new ConcurrentHashMap<>();
+    private final Map<Integer, CompletableFuture<Void>> stalls = new ConcurrentHashMap<>();
+
+    /** Connections to this instance wait until the result is completed. */
+    CompletableFuture<Void> stall(int instancePort) {
+        return stalls.computeIfAbsent(instancePort, first -> new CompletableFuture<>());
+    }
 
     void serve(int instancePort, int port, int serverPort) {
         servers.put(List.of(instancePort, port), serverPort);
@@ -30,9 +37,10 @@ final class FakeSandboxes implements SandboxConnector {
             return NONE.connect(loop, deployment, instancePort, port);
         }
         Promise<Channel> connected = loop.newPromise();
-        new Bootstrap().group(loop).channel(EpollSocketChannel.class).option(ChannelOption.AUTO_READ, false)
+        stalls.getOrDefault(instancePort, CompletableFuture.completedFuture(null)).thenRun(() -> new Bootstrap().group(loop)
+                .channel(EpollSocketChannel.class).option(ChannelOption.AUTO_READ, false)
                 .handler(new ChannelInboundHandlerAdapter()).connect(GatewayFixture.LOOPBACK, serverPort)
-                .addListener((ChannelFuture done) -> connected.setSuccess(done.channel()));
+                .addListener((ChannelFuture done) -> connected.setSuccess(done.channel())));
         return connected;
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.lazuli.gateway.tcp.DialQueue;
 import io.lazuli.host.Exposure;
 import io.lazuli.host.GatewayDemand;
 import io.lazuli.host.InstanceState;
@@ -22,6 +23,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -151,21 +153,43 @@ class PrivatePortTest extends NetworkFixture {
         joined(call(DECLARED), first);
         assertReset(call(DECLARED));
 
-        Map<String, Double> sums = new HashMap<>();
-        gateway.addPortSamples(new Samples() {
-            @Override
-            public void gauge(String name, String help, double value, String... labels) {
-                sums.put(name.replace('.', '_') + " " + labels[labels.length - 1], value);
-            }
-
-            @Override
-            public void counter(String name, String help, double total, String... labels) {
-                gauge(name + ".total", help, total, labels);
-            }
-        });
+        Map<String, Double> sums = metrics();
         assertEquals(1, sums.get("lazuli_port_open_connections private"));
         assertEquals(1, sums.get("lazuli_port_refusals_total limit"));
         assertEquals(2, sums.get("lazuli_port_refusals_total no_instance"));
+    }
+
+    @Test
+    void aFullQueueRefusesAtOnceAndServesAllThatItHasAdmitted() throws Exception {
+        start("", TCP);
+        CompletableFuture<Void> stall = sandboxes.stall(ready(first, TCP).port());
+        fillQueue();
+        assertReset(call(DECLARED));
+
+        passMillis(600_000);
+        // An update makes the loop review its connections.
+        list(TCP, ready(first, TCP));
+        settle();
+        assertEquals(1, metrics().get("lazuli_port_refusals_total limit"));
+        assertEquals(DialQueue.MAX_DIALS + 1, metrics().get("lazuli_port_open_connections private"));
+        stall.complete(null);
+        for (int i = 0; i <= DialQueue.MAX_DIALS; i++) {
+            assertEquals("hi", first.accept().read(2));
+        }
+        joined(call(DECLARED), first);
+    }
+
+    @Test
+    void aConnectionPassesAFullQueueForABusierInstance() throws Exception {
+        start("", TCP);
+        list(TCP, ready(second, TCP));
+        for (int i = 0; i < 2 * DialQueue.MAX_DIALS; i++) {
+            joined(call(DECLARED), second);
+        }
+        sandboxes.stall(ready(first, TCP).port());
+        list(TCP, ready(first, TCP), ready(second, TCP));
+        fillQueue();
+        joined(call(DECLARED), second);
     }
 
     @Test
@@ -225,6 +249,30 @@ class PrivatePortTest extends NetworkFixture {
         client.skip(MANY_BYTES - 1);
         sent.get().send("end").close();
         assertEquals("end", client.rest());
+    }
+
+    /** The last of them has waited in the queue for its limit. */
+    private void fillQueue() throws IOException {
+        for (int i = 0; i <= DialQueue.MAX_DIALS; i++) {
+            call(DECLARED).send("hi");
+        }
+        passMillis(TimeUnit.NANOSECONDS.toMillis(DialQueue.MAX_DELAY_NANOS));
+    }
+
+    private Map<String, Double> metrics() {
+        Map<String, Double> sums = new HashMap<>();
+        gateway.addPortSamples(new Samples() {
+            @Override
+            public void gauge(String name, String help, double value, String... labels) {
+                sums.put(name.replace('.', '_') + " " + labels[labels.length - 1], value);
+            }
+
+            @Override
+            public void counter(String name, String help, double total, String... labels) {
+                gauge(name + ".total", help, total, labels);
+            }
+        });
+        return sums;
     }
 
     private PortTunnels.Tunnel browse(String name, String host) throws Exception {
