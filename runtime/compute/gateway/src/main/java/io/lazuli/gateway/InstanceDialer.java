@@ -44,12 +44,15 @@ final class InstanceDialer {
     private static final Map<ChannelOption<?>, Object> LINK_OPTIONS = Map.of(ChannelOption.AUTO_CLOSE, false,
             ChannelOption.TCP_NODELAY, true, ChannelOption.RECVBUF_ALLOCATOR, READ_SIZES);
 
+    /** TCP ports have links of their own, so that their bulk data delay no request. */
+    private record RelayLinks(String address, boolean forTcp) {}
+
     private final VertxInternal vertx;
     private final EventLoop eventLoop;
     private final SharedState shared;
     private final long timeoutNanos;
     private final Optional<GatewaySettings.Relays> relays;
-    private final Map<String, LinkPool> linksByRelay = new HashMap<>();
+    private final Map<RelayLinks, LinkPool> linksByRelay = new HashMap<>();
 
     InstanceDialer(VertxInternal vertx, EventLoop eventLoop, SharedState shared) {
         this.vertx = vertx;
@@ -101,14 +104,14 @@ final class InstanceDialer {
         });
     }
 
-    /** Opens a link to each of these relays that has none. */
+    /** Opens a link for HTTP to each of these relays that has none. */
     void warmUp(Set<String> addresses) {
-        linksByRelay.entrySet().removeIf(known -> known.getValue().isEmpty() && !addresses.contains(known.getKey()));
-        addresses.forEach(address -> linksTo(address).warmUp());
+        linksByRelay.entrySet().removeIf(known -> known.getValue().isEmpty() && !addresses.contains(known.getKey().address()));
+        addresses.forEach(address -> linksTo(address, false).warmUp());
     }
 
-    private LinkPool linksTo(String address) {
-        return linksByRelay.computeIfAbsent(address, first -> {
+    private LinkPool linksTo(String address, boolean forTcp) {
+        return linksByRelay.computeIfAbsent(new RelayLinks(address, forTcp), first -> {
             HostPort relay = HostPort.parse(address);
             return new LinkPool(eventLoop, relays.orElseThrow().tls(), relay, shared.clock, timeoutNanos,
                     attach -> dial(relay.host(), relay.port(), LINK_OPTIONS, attach));
@@ -118,7 +121,8 @@ final class InstanceDialer {
     private Future<?> overLink(WebInstance instance, int port, Consumer<Channel> attach) {
         String sandbox = instance.exposure().hasOwnNetwork() ? instance.key().deployment() : "";
         Promise<Void> ended = eventLoop.newPromise();
-        linksTo(instance.host()).connect(new LinkTarget(instance.port(), sandbox, port), attach).addListener(outcome -> {
+        LinkTarget target = new LinkTarget(instance.port(), sandbox, port);
+        linksTo(instance.host(), target.isTcp()).connect(target, attach).addListener(outcome -> {
             if (outcome.getNow() == LinkPool.Outcome.DECLINED) {
                 withHandshake(instance, port, attach).addListener(done -> ended.setSuccess(null));
             } else {

@@ -36,6 +36,9 @@ final class PortConnection implements BufferedConnection {
 
     private enum State { NEW, WAITING, CONNECTING, JOINED, ENDED }
 
+    /** Each has its own queue of attempts, so a port that accepts nothing delays no other port of its instance. */
+    record InstancePort(Upstream instance, PortCounters.Key port) {}
+
     private final ProxyLoop loop;
     private final SharedState shared;
     private final Channel channel;
@@ -97,7 +100,8 @@ final class PortConnection implements BufferedConnection {
         RouteTable table = shared.table;
         ServedRole role = table.role(route.role()).only(listed -> portOf(listed, table).isPresent());
         List<WebInstance> full = state != State.NEW ? List.of()
-                : role.ready().stream().filter(ready -> loop.portDials.isFull(ready, nowNanos)).map(Upstream::listed).toList();
+                : role.ready().stream().filter(ready -> loop.portDials.isFull(portAt(ready), nowNanos))
+                        .map(Upstream::listed).toList();
         if (!full.isEmpty() && full.size() == role.ready().size()) {
             refuse(PortRefusal.LIMIT, "takes connections too slowly");
             return;
@@ -120,6 +124,10 @@ final class PortConnection implements BufferedConnection {
                 refuse(PortRefusal.LIMIT, "has too many connections that wait");
             }
         }
+    }
+
+    private InstancePort portAt(Upstream target) {
+        return new InstancePort(target, route.key());
     }
 
     /** The number of the instance itself stands for its HTTP, which nobody may reach past the gateway's rules. */
@@ -148,7 +156,7 @@ final class PortConnection implements BufferedConnection {
                 attempt.attach(created);
                 created.closeFuture().addListener(closed -> endIfClosed());
             }, () -> connectEnded(attempt, listed));
-            loop.portDials.enter(upstream, dial, loop.nowNanos());
+            loop.portDials.enter(portAt(upstream), dial, loop.nowNanos());
         }, this::tryAnother);
     }
 
@@ -161,7 +169,7 @@ final class PortConnection implements BufferedConnection {
             return;
         }
         state = State.JOINED;
-        loop.portDials.leave(upstream, dial, DialQueue.End.CONNECTED);
+        loop.portDials.leave(portAt(upstream), dial, DialQueue.End.CONNECTED);
         leaveHold();
         progressAtNanos = loop.nowNanos();
         shared.portTraffic.passed(route.role().deployment(), 1, 0, 0);
@@ -182,15 +190,20 @@ final class PortConnection implements BufferedConnection {
             switch (state) {
                 case NEW, ENDED -> { }
                 case WAITING -> dispatch(nowNanos);
-                case CONNECTING -> {
-                    if (upstream.availability() == Upstream.Availability.LOST || loop.portDials.waitsInVain(upstream, dial)) {
-                        tryAnother();
-                    }
-                }
+                case CONNECTING -> reviewConnecting(nowNanos);
                 case JOINED -> reviewJoined(nowNanos);
             }
         } catch (RuntimeException e) {
             LOG.warn("Closing the connection with {}", channel.remoteAddress(), e);
+            cut();
+        }
+    }
+
+    private void reviewConnecting(long nowNanos) {
+        if (upstream.availability() == Upstream.Availability.LOST || loop.portDials.waitsInVain(portAt(upstream), dial)) {
+            tryAnother();
+        } else if (client.hasInputEnded() && silentNanos(nowNanos) >= shared.settings.ports().halfClosedNanos()) {
+            // A client that has given up looks like one that has only ended its direction.
             cut();
         }
     }
@@ -298,7 +311,7 @@ final class PortConnection implements BufferedConnection {
         if (upstream != null) {
             StreamEnd left = instance;
             instance = null;
-            loop.portDials.leave(upstream, dial, end);
+            loop.portDials.leave(portAt(upstream), dial, end);
             upstream.release();
             upstream = null;
             left.reset();

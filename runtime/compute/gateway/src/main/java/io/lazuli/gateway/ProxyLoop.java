@@ -3,7 +3,6 @@ package io.lazuli.gateway;
 import io.lazuli.gateway.http.MessageEncoder;
 import io.lazuli.gateway.routing.RoleDemand;
 import io.lazuli.gateway.routing.ServedRole;
-import io.lazuli.gateway.routing.Upstream;
 import io.lazuli.gateway.signin.PrincipalHeaders;
 import io.lazuli.gateway.tcp.DialQueue;
 import io.lazuli.net.listen.ClientAcceptor;
@@ -47,7 +46,7 @@ final class ProxyLoop {
     final GatewaySettings.Times times;
     final Semaphore uploadWindows;
     final InstanceDialer dialer;
-    final DialQueue<Upstream> portDials = new DialQueue<>();
+    final DialQueue<PortConnection.InstancePort> portDials = new DialQueue<>();
     final DialPacer dialPacer = new DialPacer();
     final ConnectionPool pool = new ConnectionPool();
     final SessionPool sessionPool = new SessionPool(this);

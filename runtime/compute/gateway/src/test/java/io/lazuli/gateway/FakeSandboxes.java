@@ -19,11 +19,11 @@ import java.util.concurrent.ConcurrentHashMap;
 final class FakeSandboxes implements SandboxConnector {
 
     private final Map<List<Integer>, Integer> servers = new ConcurrentHashMap<>();
-    private final Map<Integer, CompletableFuture<Void>> stalls = new ConcurrentHashMap<>();
+    private final Map<List<Integer>, CompletableFuture<Void>> stalls = new ConcurrentHashMap<>();
 
-    /** Connections to this instance wait until the result is completed. */
-    CompletableFuture<Void> stall(int instancePort) {
-        return stalls.computeIfAbsent(instancePort, first -> new CompletableFuture<>());
+    /** Connections to this port wait until the result is completed. */
+    CompletableFuture<Void> stall(int instancePort, int port) {
+        return stalls.computeIfAbsent(List.of(instancePort, port), first -> new CompletableFuture<>());
     }
 
     void serve(int instancePort, int port, int serverPort) {
@@ -37,8 +37,8 @@ final class FakeSandboxes implements SandboxConnector {
             return NONE.connect(loop, deployment, instancePort, port);
         }
         Promise<Channel> connected = loop.newPromise();
-        stalls.getOrDefault(instancePort, CompletableFuture.completedFuture(null)).thenRun(() -> new Bootstrap().group(loop)
-                .channel(EpollSocketChannel.class).option(ChannelOption.AUTO_READ, false)
+        CompletableFuture<Void> stall = stalls.getOrDefault(List.of(instancePort, port), CompletableFuture.completedFuture(null));
+        stall.thenRun(() -> new Bootstrap().group(loop).channel(EpollSocketChannel.class).option(ChannelOption.AUTO_READ, false)
                 .handler(new ChannelInboundHandlerAdapter()).connect(GatewayFixture.LOOPBACK, serverPort)
                 .addListener((ChannelFuture done) -> connected.setSuccess(done.channel())));
         return connected;

@@ -9,6 +9,7 @@ import io.lazuli.gateway.tcp.DialQueue;
 import io.lazuli.host.Exposure;
 import io.lazuli.host.GatewayDemand;
 import io.lazuli.host.InstanceState;
+import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.service.Samples;
 import io.lazuli.service.network.PortTunnels;
@@ -162,7 +163,7 @@ class PrivatePortTest extends NetworkFixture {
     @Test
     void aFullQueueRefusesAtOnceAndServesAllThatItHasAdmitted() throws Exception {
         start("", TCP);
-        CompletableFuture<Void> stall = sandboxes.stall(ready(first, TCP).port());
+        CompletableFuture<Void> stall = sandboxes.stall(ready(first, TCP).port(), DECLARED);
         fillQueue();
         assertReset(call(DECLARED));
 
@@ -180,13 +181,38 @@ class PrivatePortTest extends NetworkFixture {
     }
 
     @Test
+    void aFullQueueDelaysNoOtherPortOfItsInstance() throws Exception {
+        Exposure twoPorts = new Exposure(
+                TEAM, false, new NetworkOptions(Map.of("redis", DECLARED, "admin", DECLARED + 1), List.of(), false, List.of()));
+        start("", twoPorts);
+        int number = ready(first, twoPorts).port();
+        sandboxes.serve(number, DECLARED + 1, first.ready().port());
+        sandboxes.stall(number, DECLARED);
+        fillQueue();
+        assertReset(call(DECLARED));
+        joined(call(DECLARED + 1), first);
+    }
+
+    @Test
+    void aClientThatHasGivenUpLeavesTheQueue() throws Exception {
+        start("", TCP);
+        sandboxes.stall(ready(first, TCP).port(), DECLARED);
+        Wire client = call(DECLARED);
+        client.shutdownOutput();
+        settle();
+        passMillis(600_000);
+        list(TCP, ready(first, TCP));
+        assertReset(client);
+    }
+
+    @Test
     void aConnectionPassesAFullQueueForABusierInstance() throws Exception {
         start("", TCP);
         list(TCP, ready(second, TCP));
         for (int i = 0; i < 2 * DialQueue.MAX_DIALS; i++) {
             joined(call(DECLARED), second);
         }
-        sandboxes.stall(ready(first, TCP).port());
+        sandboxes.stall(ready(first, TCP).port(), DECLARED);
         list(TCP, ready(first, TCP), ready(second, TCP));
         fillQueue();
         joined(call(DECLARED), second);

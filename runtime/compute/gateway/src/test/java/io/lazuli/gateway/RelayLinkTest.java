@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -229,6 +230,13 @@ class RelayLinkTest extends GatewayFixture {
         assertEquals(1, tap.handshakes());
     }
 
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void tcpPortsShareNoLinkWithRequests() throws Exception {
+        startRelay(true);
+        assertNotSame(dial(first.ready()).orElseThrow().parent(), await(dialTcp()).orElseThrow().parent());
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     @EnabledOnOs(OS.LINUX)
@@ -244,20 +252,20 @@ class RelayLinkTest extends GatewayFixture {
     }
 
     @Test
-    void aRelayWhoseLinksLackTcpPortsGetsAHandshakeForThemAndKeepsItsLink() throws Exception {
+    void aRelayWhoseLinksLackTcpPortsGetsAHandshakeForThemAndALinkForHttp() throws Exception {
         SSLServerSocket relay = closedLater((SSLServerSocket) plainTls().getServerSocketFactory()
                 .createServerSocket(0, 2, InetAddress.getByName(LOOPBACK)));
         relay.setSSLParameters(withoutTcpPorts());
         tap.relayPort = relay.getLocalPort();
         CompletableFuture<Optional<Channel>> call = dialTcp();
-        Wire link = closedLater(new Wire(relay.accept())).send(READY_FRAME);
+        closedLater(new Wire(relay.accept())).send(READY_FRAME);
         Wire own = closedLater(new Wire(relay.accept()));
         assertEquals(NetworkFixture.DECLARED, ByteBuffer.wrap(own.input().readNBytes(128)).getShort(4));
         own.send(new byte[] {1});
         assertTrue(await(call).isPresent());
 
         dial(first.ready(), first.ready().port());
-        assertEquals(OPEN_FRAME_TYPE, link.input().read());
+        assertEquals(OPEN_FRAME_TYPE, closedLater(new Wire(relay.accept())).send(READY_FRAME).input().read());
     }
 
     @Test

@@ -64,7 +64,7 @@ final class IncomingLink extends Link {
             server.getNow().close();
         } else {
             writer().write(LinkFrame.REACHED, id);
-            relay.join(beginConnection(id, LinkFrame.RESET), server.getNow(), !target.isTcp());
+            relay.join(beginConnection(id, target, LinkFrame.RESET), server.getNow(), !target.isTcp());
         }
     }
 

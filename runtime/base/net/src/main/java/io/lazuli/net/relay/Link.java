@@ -94,8 +94,8 @@ abstract sealed class Link extends ChannelInboundHandlerAdapter permits Incoming
     }
 
     /** A plain close of the result sends {@code lastFrame}. */
-    final Channel beginConnection(int id, LinkFrame lastFrame) {
-        LinkChannel connection = new LinkChannel(socket, writer, id, lastFrame);
+    final Channel beginConnection(int id, LinkTarget target, LinkFrame lastFrame) {
+        LinkChannel connection = new LinkChannel(socket, writer, id, lastFrame, new ReceiveWindow(target.isTcp()));
         connections.put(id, connection);
         socket.eventLoop().register(connection);
         connection.closeFuture().addListener(closed -> {

@@ -29,7 +29,7 @@ final class LinkChannel extends AbstractChannel {
 
     private final LinkWriter writer;
     private final int id;
-    private final ReceiveWindow window = new ReceiveWindow();
+    private final ReceiveWindow window;
     /** Above the initial value only with a wide window. It may be negative after {@code NARROW}. */
     private long creditBytes = ReceiveWindow.INITIAL_BYTES;
     private long creditFrames;
@@ -60,10 +60,11 @@ final class LinkChannel extends AbstractChannel {
     };
 
     /** A plain close sends {@code lastFrame}. */
-    LinkChannel(Channel socket, LinkWriter writer, int id, LinkFrame lastFrame) {
+    LinkChannel(Channel socket, LinkWriter writer, int id, LinkFrame lastFrame, ReceiveWindow window) {
         super(socket);
         this.writer = writer;
         this.id = id;
+        this.window = window;
         this.lastFrame = lastFrame;
     }
 

@@ -24,7 +24,7 @@ public record LinkTarget(int port, String deployment, int innerPort) {
     }
 
     /** The directions of such a connection end one by one, so it needs a {@link StreamEnd}. */
-    boolean isTcp() {
+    public boolean isTcp() {
         return innerPort != port;
     }
 

@@ -102,7 +102,7 @@ final class OutgoingLink extends Link {
     private void answered(int id, boolean reached) {
         LinkPool.Call call = calls.remove(id);
         if (reached && call != null && call.isWaiting()) {
-            call.succeed(beginConnection(id, call.target().isTcp() ? LinkFrame.RESET : LinkFrame.END));
+            call.succeed(beginConnection(id, call.target(), call.target().isTcp() ? LinkFrame.RESET : LinkFrame.END));
         } else if (reached) {
             writer().write(LinkFrame.RESET, id);
         } else if (call != null) {

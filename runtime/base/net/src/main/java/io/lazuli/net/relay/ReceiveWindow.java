@@ -16,12 +16,19 @@ final class ReceiveWindow {
     /** Of the process, whose direct memory they may fill. Further connections keep their initial window meanwhile. */
     private static final int MAX_WIDE_WINDOWS = 256;
     private static final Semaphore WIDE_WINDOWS = new Semaphore(MAX_WIDE_WINDOWS);
+    /** No timeout ends a connection to a TCP port that has stopped reading, so such ones may hold only half. */
+    private static final Semaphore WIDE_TCP_WINDOWS = new Semaphore(MAX_WIDE_WINDOWS / 2);
     private static final int CHUNK_BYTES = 16 << 10;
 
+    private final boolean ofTcpPort;
     private final Deque<ByteBuf> queued = new ArrayDeque<>();
     private int sizeBytes = INITIAL_BYTES;
     private int allowedBytes = INITIAL_BYTES;
     private int consumedBytes;
+
+    ReceiveWindow(boolean ofTcpPort) {
+        this.ofTcpPort = ofTcpPort;
+    }
 
     void arrived(int bytes) {
         allowedBytes -= bytes;
@@ -38,12 +45,30 @@ final class ReceiveWindow {
         }
         int creditBytes = consumedBytes;
         consumedBytes = 0;
-        if (sizeBytes < WIDE_BYTES && WIDE_WINDOWS.tryAcquire()) {
+        if (sizeBytes < WIDE_BYTES && tryWiden()) {
             creditBytes += EXTRA_BYTES;
             sizeBytes = WIDE_BYTES;
         }
         allowedBytes += creditBytes;
         return creditBytes;
+    }
+
+    private boolean tryWiden() {
+        if (ofTcpPort && !WIDE_TCP_WINDOWS.tryAcquire()) {
+            return false;
+        }
+        boolean granted = WIDE_WINDOWS.tryAcquire();
+        if (ofTcpPort && !granted) {
+            WIDE_TCP_WINDOWS.release();
+        }
+        return granted;
+    }
+
+    private void releaseWide() {
+        WIDE_WINDOWS.release();
+        if (ofTcpPort) {
+            WIDE_TCP_WINDOWS.release();
+        }
     }
 
     /** The sender has given up {@link #EXTRA_BYTES}. Returns the credit to send. The window stays wide while it holds data. */
@@ -58,7 +83,7 @@ final class ReceiveWindow {
         consumedBytes = 0;
         sizeBytes = INITIAL_BYTES;
         allowedBytes = INITIAL_BYTES;
-        WIDE_WINDOWS.release();
+        releaseWide();
         return creditBytes;
     }
 
@@ -85,7 +110,7 @@ final class ReceiveWindow {
         queued.forEach(ByteBuf::release);
         queued.clear();
         if (sizeBytes == WIDE_BYTES) {
-            WIDE_WINDOWS.release();
+            releaseWide();
         }
     }
 }

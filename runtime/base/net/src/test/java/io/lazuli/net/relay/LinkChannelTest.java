@@ -14,9 +14,11 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.CorruptedFrameException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -101,10 +103,21 @@ class LinkChannelTest {
 
     @Test
     void wideWindowsAreLimited() {
-        List<ReceiveWindow> windows = Stream.generate(ReceiveWindow::new).limit(1_000).toList();
+        List<ReceiveWindow> windows = Stream.generate(() -> new ReceiveWindow(false)).limit(1_000).toList();
         long wide = windows.stream().filter(window -> window.consume(WINDOW_BYTES) == ReceiveWindow.WIDE_BYTES).count();
         windows.forEach(ReceiveWindow::release);
         assertEquals(256, wide);
+    }
+
+    @Test
+    void tcpPortsLeaveHalfOfTheWideWindowsToRequests() {
+        for (int round = 0; round < 2; round++) {
+            List<ReceiveWindow> windows = IntStream.range(0, 1_000).mapToObj(i -> new ReceiveWindow(i < 500)).toList();
+            List<Boolean> wide = windows.stream().map(one -> one.consume(WINDOW_BYTES) == ReceiveWindow.WIDE_BYTES).toList();
+            windows.forEach(ReceiveWindow::release);
+            assertEquals(128, Collections.frequency(wide.subList(0, 500), true));
+            assertEquals(128, Collections.frequency(wide.subList(500, 1_000), true));
+        }
     }
 
     @Test
@@ -123,7 +136,7 @@ class LinkChannelTest {
 
     @Test
     void aWindowThatIsGivenBackServesAnotherOnceItIsEmpty() {
-        List<ReceiveWindow> windows = Stream.generate(ReceiveWindow::new).limit(1_000).toList();
+        List<ReceiveWindow> windows = Stream.generate(() -> new ReceiveWindow(false)).limit(1_000).toList();
         windows.forEach(window -> window.consume(WINDOW_BYTES));
         ReceiveWindow idle = windows.getFirst();
         ByteBuf queued = bytes(5);
@@ -183,7 +196,8 @@ class LinkChannelTest {
     }
 
     private LinkChannel open() {
-        LinkChannel connection = new LinkChannel(socket, writer, connections.size() + 1, LinkFrame.END);
+        LinkChannel connection =
+                new LinkChannel(socket, writer, connections.size() + 1, LinkFrame.END, new ReceiveWindow(false));
         connections.add(connection);
         socket.eventLoop().register(connection);
         connection.closeFuture().addListener(closed -> heard.add("closed"));
