@@ -28,9 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +43,7 @@ abstract class AdminTest {
     static final int MAX_REQUESTS = 8;
     static final int MAX_STREAMS = MAX_REQUESTS + 1;
 
-    private static Vertx vertx;
+    private final Vertx vertx = Listeners.vertx();
 
     @TempDir
     Path uploads;
@@ -56,11 +54,6 @@ abstract class AdminTest {
     Authority authority;
     AdminApi api;
 
-    @BeforeAll
-    static void open() {
-        vertx = Listeners.vertx();
-    }
-
     @BeforeEach
     void start() throws Exception {
         api = start(settings(Optional.empty(), 30_000));
@@ -69,10 +62,6 @@ abstract class AdminTest {
     @AfterEach
     void stop() throws Exception {
         get(api.stop());
-    }
-
-    @AfterAll
-    static void close() throws Exception {
         get(vertx.close().toCompletionStage());
     }
 

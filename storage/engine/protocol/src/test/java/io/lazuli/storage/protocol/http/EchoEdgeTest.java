@@ -28,9 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 
 /** Tests the edge at the level of bytes, in front of a protocol that echoes, fails or waits as its path says. */
 abstract class EchoEdgeTest {
@@ -41,7 +39,7 @@ abstract class EchoEdgeTest {
     static final long MAX_WAIT_MILLIS = 100_000;
     private static final long POLL_NANOS = 100_000;
 
-    static Vertx vertx;
+    final Vertx vertx = Listeners.vertx();
 
     final BlockingQueue<CompletableFuture<Reply>> waiting = new LinkedBlockingQueue<>();
     /** What requests to {@code /acc/patient} wait for, and how many have gone on. */
@@ -56,22 +54,13 @@ abstract class EchoEdgeTest {
     volatile BooleanSupplier shortOfMemory = () -> false;
     HttpEdge edge;
 
-    @BeforeAll
-    static void startVertx() {
-        vertx = Listeners.vertx();
-    }
-
-    @AfterAll
-    static void stopVertx() throws Exception {
-        vertx.close().toCompletionStage().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-    }
-
     @AfterEach
     void stop() throws Exception {
         if (edge != null) {
             waiting.forEach(reply -> reply.complete(Reply.empty(200)));
             edge.stop().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         }
+        vertx.close().toCompletionStage().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
 
     final class EchoProtocol implements StorageProtocol {
