@@ -55,12 +55,16 @@ abstract class EchoEdgeTest {
     HttpEdge edge;
 
     @AfterEach
+    void stopEdgeAndVertx() throws Exception {
+        stop();
+        vertx.close().toCompletionStage().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    }
+
     void stop() throws Exception {
         if (edge != null) {
             waiting.forEach(reply -> reply.complete(Reply.empty(200)));
             edge.stop().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         }
-        vertx.close().toCompletionStage().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
 
     final class EchoProtocol implements StorageProtocol {
