@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 30);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 31);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -129,6 +129,9 @@ public final class FormatLevel {
 
     /** From here on the directory may have a sign-in policy, passkeys, guests and a mail server, and backups are recorded. */
     public static final int ACCOUNTS = 30;
+
+    /** From here on snapshots of volumes keep extended attributes and ACLs. */
+    public static final int ATTRIBUTES = 31;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 
