@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigException;
 import io.lazuli.fleet.upgrade.NodeProcess;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.SettingsException;
+import io.lazuli.kernel.files.VersionDirectory;
 import io.lazuli.service.NodeStartException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -128,7 +129,7 @@ public final class LaunchedProcess implements NodeProcess {
         Path launcher = installedLauncher;
         if (!name.equals(VersionDirectory.INSTALLED)) {
             versions.requireOwner(posix.userId());
-            launcher = versions.distribution(name).launcher();
+            launcher = new Distribution(versions.home(name)).launcher();
         }
         if (!Files.isReadable(launcher)) {
             throw new IOException("the launcher " + launcher + " is missing");
@@ -196,7 +197,7 @@ public final class LaunchedProcess implements NodeProcess {
     public void prepare(String next) {
         if (!next.equals(VersionDirectory.INSTALLED) && prepared.add(next)) {
             try {
-                versions.distribution(next).run(node.development().getAsBoolean()
+                new Distribution(versions.home(next)).run(node.development().getAsBoolean()
                         ? List.of("prepare") : List.of("prepare", "--roles-only"), Map.of(), PREPARE_TIMEOUT);
             } catch (IOException e) {
                 log().warn("the next version will start more slowly: {}", e.getMessage());

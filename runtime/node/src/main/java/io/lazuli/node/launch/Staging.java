@@ -3,6 +3,7 @@ package io.lazuli.node.launch;
 import io.lazuli.fleet.upgrade.NodeProcess;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.FileDigest;
+import io.lazuli.kernel.files.VersionDirectory;
 import io.lazuli.packing.DistributionArchive;
 import io.lazuli.packing.PackingException;
 import java.io.EOFException;
@@ -30,7 +31,7 @@ record Staging(VersionDirectory versions) {
     /** See {@link NodeProcess#stage}. */
     String stage(String sha256, long sizeBytes, NodeProcess.ArchiveSource source, int formatLevel) throws IOException {
         DurableFiles.createPrivateDirectory(versions.root());
-        Distribution staged = versions.distribution(sha256);
+        Distribution staged = new Distribution(versions.home(sha256));
         if (Files.notExists(staged.home())) {
             unpack(sha256, sizeBytes, source);
         }
@@ -71,7 +72,7 @@ record Staging(VersionDirectory versions) {
             DistributionArchive.unpack(archive, scratch.resolve("spool"), home);
             // The launcher then keeps the archives for fast starts in this directory, so they are deleted with it.
             DurableFiles.replace(home.resolve("staged"), "");
-            DurableFiles.moveInto(home, versions.distribution(sha256).home());
+            DurableFiles.moveInto(home, versions.home(sha256));
         } catch (PackingException | ZipException | EOFException e) {
             throw new IOException("the archive is damaged or no version of Lazuli: " + e.getMessage(), e);
         } finally {

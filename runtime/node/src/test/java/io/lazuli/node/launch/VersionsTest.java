@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.FileDigest;
+import io.lazuli.kernel.files.VersionDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ class VersionsTest {
         Path archive = pack();
 
         assertEquals("2.0", stage(archive, FileDigest.of(archive), 1));
-        Path home = versions.distribution(FileDigest.of(archive)).home();
+        Path home = versions.home(FileDigest.of(archive));
         assertTrue(Files.isExecutable(home.resolve("link")));
         assertEquals(List.of(home), DurableFiles.list(versions.root()));
     }
@@ -84,8 +85,8 @@ class VersionsTest {
     @Test
     void theSelectionKeepsItsFormAndItsVersion() throws IOException {
         String kept = "a".repeat(64);
-        Files.createDirectories(versions.distribution(kept).home());
-        Files.createDirectories(versions.distribution("b".repeat(64)).home());
+        Files.createDirectories(versions.home(kept));
+        Files.createDirectories(versions.home("b".repeat(64)));
         versions.select(new VersionDirectory.Selection(kept, 24, "1.0 2027"));
         assertEquals(kept + " 24 1.0 2027\n", Files.readString(versions.root().resolve("current")));
         assertEquals("installed 0 1.0 2027\n", Files.readString(versions.root().resolve("previous")));

@@ -134,6 +134,11 @@ public final class CloudStarter {
         List<LocalNode> missing = all.stream().filter(node -> node.process().isEmpty()).toList();
         if (!existing.isEmpty()) {
             missing.forEach(node -> PortCheck.require(node.id(), node.conf().host(), node.conf().ports(), node.conf().sharedGatewayPort(), all));
+            // A node that lacks the version may end, and then the start fails without its warnings.
+            for (String warning : LocalVersions.provide(all, missing)) {
+                progress.accept(warning);
+                warnings.add(warning);
+            }
         }
         Map<LocalNode, Started> started = new LinkedHashMap<>();
         Set<String> added = new HashSet<>(all.stream().map(LocalNode::id).toList());

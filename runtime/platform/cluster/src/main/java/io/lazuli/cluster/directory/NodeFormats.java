@@ -27,7 +27,8 @@ public final class NodeFormats {
             + " them (set lazuli.tls.nodes = required on all nodes); or ";
     private static final String OTHER_VERSION = "its version of Lazuli"
             + " understands the formats of level " + FormatLevel.UNDERSTOOD + " and cannot work with the version of the"
-            + " other nodes; start it with theirs (their logs say more)";
+            + " other nodes; start it with theirs (their logs say more). If 'lazuli upgrade' has brought that version, copy the"
+            + " folder 'versions' from one of their data directories into this node's";
 
     /** Why the node's life ends, in one sentence. */
     private record Refused(String sentence) implements CoordinatedShutdown.Reason {}

@@ -1,7 +1,5 @@
-package io.lazuli.node.launch;
+package io.lazuli.kernel.files;
 
-import io.lazuli.kernel.files.DataDirectory;
-import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,24 +17,27 @@ import java.util.stream.Stream;
  * The folder {@code versions} of a data directory. It has the versions that upgrades have brought, and the file {@code current},
  * which selects one. The installed version reads that file however old it is, so its form must never change.
  */
-record VersionDirectory(Path root) {
+public record VersionDirectory(Path root) {
 
     /** The name of the version that no upgrade has brought. */
-    static final String INSTALLED = "installed";
+    public static final String INSTALLED = "installed";
 
     private static final String CURRENT = "current";
+    private static final String PREVIOUS = "previous";
+    /** The launcher's archives for fast starts, which fit only the place where they were recorded. */
+    private static final String START_ARCHIVES = "archives";
     private static final Pattern SELECTION = Pattern.compile("(installed|[0-9a-f]{64}) (\\d{1,5}) (.*)");
     private static final int WRITABLE_BY_OTHERS = 0b000_010_010;
     private static final int STICKY = 0b1_000_000_000;
 
     /**
      * @param highestLevel the highest format level of that version
-     * @param installedBuild the {@link Distribution#build} that was installed when the version was selected
+     * @param installedBuild the build that was installed when the version was selected
      */
-    record Selection(String version, int highestLevel, String installedBuild) {
+    public record Selection(String version, int highestLevel, String installedBuild) {
 
         /** A build that was installed later wins, unless it understands fewer format levels. */
-        boolean overrides(String build, int highestLevelOfBuild) {
+        public boolean overrides(String build, int highestLevelOfBuild) {
             return !version.equals(INSTALLED) && (build.equals(installedBuild) || highestLevelOfBuild < highestLevel);
         }
 
@@ -45,20 +46,23 @@ record VersionDirectory(Path root) {
         }
     }
 
-    static VersionDirectory of(Path data) {
+    /** That of a node's data directory. It need not exist. */
+    public static VersionDirectory of(Path data) {
         return new VersionDirectory(data.resolve(DataDirectory.VERSIONS));
     }
 
-    Distribution distribution(String version) {
-        return new Distribution(root.resolve(version));
+    /** The directory with {@code bin} and {@code lib} of a version that an upgrade has brought. */
+    public Path home(String version) {
+        return root.resolve(version);
     }
 
     /** The name of the version whose files are in that directory. */
-    String versionAt(Path home) throws IOException {
+    public String versionAt(Path home) throws IOException {
         return Files.exists(root) && Files.isSameFile(root, home.getParent()) ? home.getFileName().toString() : INSTALLED;
     }
 
-    Optional<Selection> selection() throws IOException {
+    /** Empty if no upgrade has selected a version. It fails if the file is damaged. */
+    public Optional<Selection> selection() throws IOException {
         Path file = root.resolve(CURRENT);
         if (!Files.exists(file)) {
             return Optional.empty();
@@ -70,17 +74,68 @@ record VersionDirectory(Path root) {
         return Optional.of(new Selection(line.group(1), Integer.parseInt(line.group(2)), line.group(3)));
     }
 
+    /** Whether another version than the installed one is selected. */
+    public boolean selectsUpgrade() throws IOException {
+        return selection().filter(selected -> !selected.version().equals(INSTALLED)).isPresent();
+    }
+
+    /** True from a node's switch until the upgrade has ended. */
+    public boolean hasPrevious() {
+        return Files.exists(root.resolve(PREVIOUS));
+    }
+
     /** The file {@code previous} lets an operator undo this on a node that no longer starts. */
-    void select(Selection next) throws IOException {
+    public void select(Selection next) throws IOException {
         Selection before = selection().orElse(new Selection(INSTALLED, 0, next.installedBuild()));
         if (!before.equals(next)) {
-            DurableFiles.replace(root.resolve("previous"), before.line());
+            DurableFiles.replace(root.resolve(PREVIOUS), before.line());
         }
         DurableFiles.replace(root.resolve(CURRENT), next.line());
     }
 
+    /**
+     * Copies the versions of another node, and then its selection. So it can be repeated after a crash.
+     *
+     * @throws IOException also if this process must not run the source's versions, see {@link #requireOwner}
+     */
+    public void copyFrom(VersionDirectory source) throws IOException {
+        DurableFiles.createPrivateDirectory(root.getParent());
+        Path probe = Files.createTempFile(root.getParent(), "owner", null);
+        int userId = (int) Files.getAttribute(probe, "unix:uid");
+        Files.delete(probe);
+        source.requireOwner(userId);
+        requireOwner(userId);
+        DurableFiles.createPrivateDirectory(root);
+        for (Path entry : DurableFiles.list(source.root())) {
+            String name = entry.getFileName().toString();
+            if (FileDigest.isDigest(name) && Files.notExists(home(name))) {
+                Path scratch = scratch();
+                copyVersion(entry, scratch);
+                DurableFiles.moveInto(scratch, home(name));
+            }
+        }
+        for (String name : source.hasPrevious() ? List.of(PREVIOUS, CURRENT) : List.of(CURRENT)) {
+            DurableFiles.replace(root.resolve(name), Files.readString(source.root().resolve(name)));
+        }
+    }
+
+    private static void copyVersion(Path from, Path to) throws IOException {
+        Files.copy(from, to, StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
+        if (Files.isDirectory(from, LinkOption.NOFOLLOW_LINKS)) {
+            boolean isHome = FileDigest.isDigest(from.getFileName().toString());
+            for (Path entry : DurableFiles.list(from)) {
+                if (!isHome || !entry.endsWith(START_ARCHIVES)) {
+                    copyVersion(entry, to.resolve(entry.getFileName()));
+                }
+            }
+        }
+        if (!Files.isSymbolicLink(to)) {
+            DurableFiles.sync(to);
+        }
+    }
+
     /** Fails if the versions are another user's. For root it also fails if another user could replace a directory above. */
-    void requireOwner(int userId) throws IOException {
+    public void requireOwner(int userId) throws IOException {
         Path own = (Files.exists(root) ? root : root.getParent()).toRealPath();
         Stream<Path> checked = userId != 0 ? Stream.of(own) : Stream.of(own, root.getParent())
                 .flatMap(start -> Stream.iterate(start, Objects::nonNull, Path::getParent));
@@ -97,14 +152,14 @@ record VersionDirectory(Path root) {
     }
 
     /** An empty place for unfinished work. */
-    Path scratch() throws IOException {
+    public Path scratch() throws IOException {
         Path scratch = root.resolve("scratch");
         DurableFiles.deleteTree(scratch);
         return scratch;
     }
 
     /** Each version is renamed first, so that a crash leaves no part of one under its name. */
-    void retainOnly(String version) throws IOException {
+    public void retainOnly(String version) throws IOException {
         if (!Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
