@@ -13,7 +13,7 @@ final class ScriptedUpgrades {
 
     static UpgradeRoutes routes() {
         UpgradeApi.UpgradeStatus running = new UpgradeApi.UpgradeStatus(23, 24,
-                new UpgradeApi.OpenUpgrade("0.2.0", "a".repeat(64), null, ""),
+                new UpgradeApi.OpenUpgrade("0.2.0", "a".repeat(64), null, "", List.of("shop")),
                 new UpgradeApi.NodeRollout("first", "upgrade", "running", "group 0 has no leader",
                         List.of(new UpgradeApi.RolloutStep("node-1", "done"), new UpgradeApi.RolloutStep("node-2", "waiting"))));
         return new UpgradeRoutes(new Script().fake(UpgradeOperations.class, Map.of("status", running, "begin", running,

@@ -11,9 +11,12 @@ import com.azure.storage.blob.BlobContainerClientBuilder;
 import com.azure.storage.queue.QueueClient;
 import com.azure.storage.queue.QueueClientBuilder;
 import io.lazuli.api.fleet.UpgradeApi;
+import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.FileDigest;
+import io.lazuli.kernel.files.MasterKeyFile;
 import io.lazuli.systemtest.load.ConstantRateClient;
 import io.lazuli.systemtest.load.NumberedOrders;
 import io.lazuli.systemtest.load.Traffic;
@@ -32,6 +35,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code lazuli upgrade} and {@code lazuli node restart} on real processes without a supervisor. Times are only printed. */
@@ -60,7 +64,7 @@ class UpgradeCommandIT {
     }
 
     @Test
-    void noRequestFailsInABrokenUpgradeAGoodOneAndItsFinish() throws Exception {
+    void noRequestFailsInABrokenUpgradeAGoodOneAndItsFinish() throws Throwable {
         underLoad(() -> {
             timed("broken version", () -> assertFails(FELL_BACK, "upgrade", crashing, "--allow-root"));
             Await.until("the status warns", () -> cloud.run("status").text().contains("the upgrade has stopped"));
@@ -68,17 +72,17 @@ class UpgradeCommandIT {
             cloud.awaitWhole();
             timed("upgrade", this::upgrade);
             timed("finish", this::finish);
-        });
+        }, this::lostDisksAreRepairedAsTheManualSays);
     }
 
     @Test
     @Tag("long")
-    void noRequestFailsInARollbackAndARestart() throws Exception {
+    void noRequestFailsInARollbackAndARestart() throws Throwable {
         underLoad(() -> {
             timed("upgrade", this::upgrade);
             timed("rollback", this::rollBack);
             timed("restart", () -> cloud.command("node", "restart", "--all"));
-        });
+        }, () -> { });
     }
 
     @Test
@@ -86,7 +90,8 @@ class UpgradeCommandIT {
         try (LazuliCloud started = start(1)) {
             long pid = started.pid("node-1");
             assertFails("fetch it again", "upgrade", future, "--sha256", "0".repeat(64));
-            timed("upgrade of a lone node", this::upgrade);
+            deployProgramThatStartsOnce();
+            timed("upgrade of a lone node", this::upgradeStopsAtTheProgramUntilItIsIgnored);
             assertEquals(pid, cloud.pid("node-1"));
             assertTrue(cloud.launch("status").error().contains("is older than the nodes"));
             cloud.command("queue", "create", "kept");
@@ -120,6 +125,56 @@ class UpgradeCommandIT {
         }
     }
 
+    private void deployProgramThatStartsOnce() throws IOException {
+        Path folder = Files.createDirectory(files.resolve("once"));
+        Files.writeString(folder.resolve("Procfile"), "worker: sh run.sh\n");
+        Files.writeString(folder.resolve("run.sh"), "mkdir '" + files.resolve("started") + "' && exec sleep 3600\n");
+        cloud.command("deploy", folder.toString());
+    }
+
+    private void upgradeStopsAtTheProgramUntilItIsIgnored() {
+        String reason = "the deployment once is not Ready again";
+        assertFails(reason, "upgrade", future, "--allow-root", "--timeout", "60");
+        assertFails(reason, "upgrade", "finish");
+        assertTrue(cloud.command("upgrade", "status").text().contains(reason));
+        Await.until("the doctor names the deployment", () -> cloud.run("doctor").text().contains(reason));
+
+        Output output = cloud.command("upgrade", future, "--allow-root", "--ignore", "once");
+        assertTrue(output.text().contains("ignores these deployments: once"), output.text());
+        assertRuns(FutureVersion.LEVEL, NOW);
+    }
+
+    /** The installed version no longer understands the cloud's format level. */
+    private void lostDisksAreRepairedAsTheManualSays() throws Exception {
+        cloud.stop("node-3");
+        DurableFiles.deleteTree(cloud.data().resolve("node-3"));
+        cloud.growTo(3);
+        cloud.awaitWhole();
+        assertRuns(FutureVersion.LEVEL, FutureVersion.LEVEL);
+
+        // A service starts the node of 'init' or 'join' as this does. Its configuration and keys are on another disk.
+        Path data = cloud.data().resolve("node-2");
+        Path conf = data.resolve("node.conf");
+        cloud.stop("node-2");
+        for (Path entry : DurableFiles.list(data)) {
+            if (!entry.equals(conf) && !entry.endsWith(MasterKeyFile.NAME)) {
+                DurableFiles.deleteTree(entry);
+            }
+        }
+        String copy = "tar -C \"$0\" -cf - versions | tar -C \"$1\" -xf -";
+        assertEquals(0, new ProcessBuilder("sh", "-c", copy, cloud.data().resolve("node-1").toString(), data.toString())
+                .start().waitFor());
+        String running = new CloudDirectory(cloud.data()).nodes().getFirst().conf().clusterAddress();
+        Process node = cloud.byHand("node", "--config", conf.toString(), "--join", running).directory(data.toFile())
+                .redirectOutput(data.resolve("console.log").toFile()).start();
+        Await.until("node-2 has its data again", () -> {
+            assertTrue(node.isAlive(), "node-2 has ended");
+            Output status = cloud.run("status", "--json");
+            return status.status() == 0 && cloud.isWhole(status.json());
+        });
+        assertRuns(FutureVersion.LEVEL, FutureVersion.LEVEL);
+    }
+
     private void restartReadsTheFilesAgain() throws IOException {
         Path conf = cloud.data().resolve("node-1/node.conf");
         String sound = Files.readString(conf);
@@ -139,7 +194,7 @@ class UpgradeCommandIT {
         return cloud;
     }
 
-    private void underLoad(Runnable changes) throws Exception {
+    private void underLoad(Runnable changes, Executable afterwards) throws Throwable {
         try (LazuliCloud started = start(3); LoadBalancer balancer = new LoadBalancer(started)) {
             cloud.command("deploy", EchoRole.writePackage(files.resolve("echo.jar")).toString(), "--route", "echo.test");
             String connection = cloud.connectionString("node-1");
@@ -159,6 +214,7 @@ class UpgradeCommandIT {
             blobs.listBlobs().forEach(blob -> stored.set(Integer.parseInt(blob.getName())));
             assertEquals(List.of(), report.requests().stream().filter(request -> !request.operation().service().equals("gateway"))
                     .map(ConstantRateClient.Request::number).filter(number -> !stored.get(number)).toList(), "lost");
+            afterwards.execute();
             cloud.deleteLogs();
         }
     }

@@ -4,6 +4,7 @@ import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.InQuery;
 import io.lazuli.api.Nullable;
+import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
 import java.util.List;
@@ -24,6 +25,9 @@ public final class UpgradeApi {
     public static final String NOT_WHOLE = "CloudNotWhole";
     /** The error of {@link #ROLLBACK} until the present node is back or has failed. */
     public static final String NODE_RESTARTING = "NodeRestarting";
+    /** The errors of {@link #FINISH} if an instance that was Ready before the upgrade is Failed, or is not Ready yet. */
+    public static final String APPLICATION_FAILED = "ApplicationFailed";
+    public static final String APPLICATION_NOT_READY = "ApplicationNotReady";
 
     public static final Endpoint<Empty, UpgradeStatus> STATUS = Endpoint.get(
             "/upgrade", Permission.READ, Empty.class, UpgradeStatus.class, "Shows the open upgrade and the last rollout");
@@ -55,14 +59,18 @@ public final class UpgradeApi {
     /**
      * @param id is chosen by the client, so that a repeated request begins no second rollout
      * @param timeoutSeconds for each node to come back, and for each wait until the cloud is whole
+     * @param ignore deployments that need not be Ready again, for the rest of this upgrade; a repeated request adds to them
      */
     public record BeginUpgrade(
             @InQuery String id, @InQuery String sha256, @InQuery(fallback = "false") Boolean allowRoot,
             @InQuery(fallback = DEFAULT_TIMEOUT_SECONDS) @Range(min = MIN_TIMEOUT_SECONDS, max = MAX_TIMEOUT_SECONDS)
-            Integer timeoutSeconds) {}
+            Integer timeoutSeconds,
+            @InQuery("A deployment that need not be Ready again") List<String> ignore) {}
 
-    /** @param force also finishes an upgrade that has stopped */
-    public record FinishUpgrade(@InQuery(fallback = "false") Boolean force) {}
+    /** @param force also finishes an upgrade that has stopped, and does not check the applications */
+    public record FinishUpgrade(
+            @InQuery(fallback = "false") Boolean force,
+            @InQuery("A deployment that need not be Ready again") List<String> ignore) {}
 
     /** @param force does not wait until the cloud is whole, so requests may fail */
     public record RollBackUpgrade(
@@ -85,8 +93,10 @@ public final class UpgradeApi {
     /**
      * @param finishAtMillis when it finishes by itself; null until all nodes have the version
      * @param problem why it has stopped and what to do; empty if it has not
+     * @param ignored the deployments that need not be Ready again; null from a node whose version checks no deployments
      */
-    public record OpenUpgrade(String version, String sha256, @Nullable Long finishAtMillis, String problem) {}
+    public record OpenUpgrade(
+            String version, String sha256, @Nullable Long finishAtMillis, String problem, @Omittable List<String> ignored) {}
 
     /**
      * @param kind {@code upgrade, rollback, restart}
@@ -95,6 +105,9 @@ public final class UpgradeApi {
      */
     public record NodeRollout(String id, String kind, String phase, String detail, List<RolloutStep> nodes) {}
 
-    /** @param state {@code checking, waiting, restarting, done, failed} */
+    /**
+     * @param state {@code checking, waiting, restarting, done, failed}; in an upgrade a node also waits after its restart, until
+     *     the cloud is whole and the applications are Ready again
+     */
     public record RolloutStep(String node, String state) {}
 }

@@ -33,13 +33,16 @@ abstract class RolloutCall extends ServiceCall {
     int timeoutSeconds;
 
     @Option(names = "--no-wait", description = "Return when the cloud has begun.")
-    private boolean noWait;
+    boolean noWait;
 
     RolloutCall() {
         super(SUBJECT);
     }
 
     abstract Reply<UpgradeStatus> begin(AdminClient admin);
+
+    /** Gets each status of the running rollout. */
+    void onProgress(AdminClient admin, UpgradeStatus status) {}
 
     @Override
     protected final void run() {
@@ -76,6 +79,7 @@ abstract class RolloutCall extends ServiceCall {
         while (UpgradeText.isActive(status.value().rollout())) {
             String progress = UpgradeText.progress(status.value().rollout());
             console().progress(progress);
+            onProgress(admin, status.value());
             status = nextStatus(admin, progress);
             if (status.value().rollout() == null || !status.value().rollout().id().equals(begun.value().rollout().id())) {
                 throw new CliException("another rollout has taken the place of this one; see 'lazuli upgrade status'");

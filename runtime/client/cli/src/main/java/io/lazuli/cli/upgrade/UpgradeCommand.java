@@ -16,7 +16,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -30,6 +32,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Brings a new version of Lazuli to all nodes, one at a time.",
             "It stops at the first node that does not come back, which returns to its version by itself.",
+            "It also stops if a deployment that was Ready before a node's restart is not Ready again.",
             "The cloud goes on without this command. The same archive continues an upgrade that has stopped."})
 public final class UpgradeCommand extends RolloutCall {
 
@@ -42,6 +45,9 @@ public final class UpgradeCommand extends RolloutCall {
     @Option(names = "--allow-root", description = "Also upgrade nodes that run as root, so that root runs the archive.")
     private boolean allowRoot;
 
+    @Option(names = "--ignore", paramLabel = "DEPLOYMENT", description = "Go on although it is not Ready again; repeatable.")
+    private List<String> ignored = new ArrayList<>();
+
     @Spec
     private CommandSpec command;
 
@@ -50,8 +56,33 @@ public final class UpgradeCommand extends RolloutCall {
         if (archive == null) {
             throw new ParameterException(command.commandLine(), "name an archive, or one of status, finish and rollback");
         }
-        String sha256 = checkedDigest();
-        UpgradeApi.BeginUpgrade request = new UpgradeApi.BeginUpgrade(id, sha256, allowRoot, timeoutSeconds);
+        Reply<UpgradeStatus> begun = begin(admin, checkedDigest());
+        if (noWait && lacksIgnored(begun.value())) {
+            warn(List.of("the node that has answered is too old for --ignore; repeat the command when it has the new version"));
+        }
+        return begun;
+    }
+
+    /** A node of an earlier version drops the list. So it is sent again as soon as a newer one answers. */
+    @Override
+    void onProgress(AdminClient admin, UpgradeStatus status) {
+        if (lacksIgnored(status) && status.upgrade().ignored() != null) {
+            try {
+                admin.ask(UpgradeApi.BEGIN, new UpgradeApi.BeginUpgrade(
+                        status.rollout().id(), status.upgrade().sha256(), allowRoot, timeoutSeconds, ignored));
+            } catch (AdminException | CliException e) {
+                console().progress("the cloud has not taken --ignore yet: " + e.getMessage());
+            }
+        }
+    }
+
+    private boolean lacksIgnored(UpgradeStatus status) {
+        return status.upgrade() != null
+                && !Objects.requireNonNullElse(status.upgrade().ignored(), List.<String>of()).containsAll(ignored);
+    }
+
+    private Reply<UpgradeStatus> begin(AdminClient admin, String sha256) {
+        UpgradeApi.BeginUpgrade request = new UpgradeApi.BeginUpgrade(id, sha256, allowRoot, timeoutSeconds, ignored);
         try {
             return order(() -> admin.ask(UpgradeApi.BEGIN, request));
         } catch (AdminException e) {
@@ -101,13 +132,20 @@ public final class UpgradeCommand extends RolloutCall {
     }
 
     @Destroys
-    @Command(name = "finish", description = "Lets the format level rise. The upgrade can then no longer be rolled back.")
+    @Command(name = "finish", description = {
+        "Lets the format level rise. The upgrade can then no longer be rolled back.",
+        "It is refused while a deployment that was Ready before the upgrade is not Ready."})
     static final class Finish extends ServiceCall {
 
         private static final Duration RISE_TIMEOUT = Duration.ofSeconds(30);
+        private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
 
-        @Option(names = "--force", description = "Also finish an upgrade that has stopped. Each node keeps its version.")
+        @Option(names = "--force",
+                description = "Also finish an upgrade that has stopped, and check no deployment. Each node keeps its version.")
         private boolean force;
+
+        @Option(names = "--ignore", paramLabel = "DEPLOYMENT", description = "Finish although it is not Ready; repeatable.")
+        private List<String> ignored = new ArrayList<>();
 
         Finish() {
             super(SUBJECT);
@@ -116,7 +154,7 @@ public final class UpgradeCommand extends RolloutCall {
         @Override
         protected void run() {
             AdminClient admin = adminOfCloud();
-            Reply<UpgradeStatus> status = admin.ask(UpgradeApi.FINISH, new UpgradeApi.FinishUpgrade(force));
+            Reply<UpgradeStatus> status = finish(admin);
             long beganNanos = System.nanoTime();
             while (status.value().formatLevel() < status.value().highestFormatLevel()) {
                 if (System.nanoTime() - beganNanos > RISE_TIMEOUT.toNanos()) {
@@ -128,6 +166,23 @@ public final class UpgradeCommand extends RolloutCall {
                 status = Patience.patiently(() -> admin.ask(UpgradeApi.STATUS));
             }
             print(status, json, UpgradeText::level);
+        }
+
+        /** Waits for instances that are starting, as they are after a restart of nodes. */
+        private Reply<UpgradeStatus> finish(AdminClient admin) {
+            long beganNanos = System.nanoTime();
+            while (true) {
+                try {
+                    return admin.ask(UpgradeApi.FINISH, new UpgradeApi.FinishUpgrade(force, ignored));
+                } catch (AdminException e) {
+                    boolean timedOut = System.nanoTime() - beganNanos > READY_TIMEOUT.toNanos();
+                    if (timedOut || !e.code().equals(UpgradeApi.APPLICATION_NOT_READY)) {
+                        throw e;
+                    }
+                    console().progress("waiting: " + e.getMessage());
+                    Processes.pauseLong();
+                }
+            }
         }
     }
 

@@ -44,6 +44,9 @@ final class UpgradeText {
                     : rollout.phase().equals("done") ? " is done" : " has stopped: " + rollout.detail()) + ".");
             rollout.nodes().forEach(step -> lines.add("  " + step.node() + "  " + step.state()));
         }
+        if (status.upgrade() != null && status.upgrade().ignored() != null && !status.upgrade().ignored().isEmpty()) {
+            lines.add("The upgrade ignores these deployments: " + String.join(", ", status.upgrade().ignored()) + ".");
+        }
         lines.add(level(status));
         return Console.plain(String.join("\n", lines));
     }

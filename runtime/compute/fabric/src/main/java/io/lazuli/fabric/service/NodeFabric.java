@@ -44,6 +44,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.identity.ManagedIdentities;
 import io.lazuli.service.CloudNames;
+import io.lazuli.service.DeploymentInstances;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.RowKind;
@@ -125,6 +126,7 @@ public final class NodeFabric implements Service {
         node.provide(PackageSource.class, packages);
         node.provide(RoleState.class, state);
         node.provide(FabricService.class, fabric);
+        node.provide(DeploymentInstances.class, new FabricInstances(fabric));
         node.provide(Hooks.RoleKinds.class, (deployment, role) -> fabric.deployments().thenApply(all -> all.stream()
                 .filter(info -> info.name().equals(deployment)).flatMap(info -> info.roles().stream())
                 .filter(info -> info.name().equalsIgnoreCase(role)).findAny().map(info -> ApiJson.word(info.kind()))));

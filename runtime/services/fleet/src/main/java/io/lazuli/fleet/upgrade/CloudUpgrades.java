@@ -9,6 +9,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.blobs.UpgradeArchive;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -20,8 +21,8 @@ import java.util.function.UnaryOperator;
  *
  * @param process is empty if the node has no process of its own
  */
-record CloudUpgrades(String node, Optional<NodeProcess> process, UpgradeStore store, UpgradeArchive archive, CloudHealth cloud)
-        implements UpgradeOperations {
+record CloudUpgrades(String node, Optional<NodeProcess> process, UpgradeStore store, UpgradeArchive archive, CloudHealth cloud,
+        ApplicationCheck applications) implements UpgradeOperations {
 
     @Override
     public UpgradeStatus status() {
@@ -43,8 +44,13 @@ record CloudUpgrades(String node, Optional<NodeProcess> process, UpgradeStore st
     public UpgradeStatus begin(UpgradeApi.BeginUpgrade request) {
         List<String> nodes = members();
         String id = idOf(request.id());
-        return order(state -> state.beginUpgrade(id, request.sha256(), millis(request.timeoutSeconds()), nodes),
+        UpgradeStatus begun = order(state -> state.beginUpgrade(id, request.sha256(), millis(request.timeoutSeconds()), nodes),
                 () -> checkUpgrade(request, nodes));
+        if (request.ignore().isEmpty()) {
+            return begun;
+        }
+        store.updateBaseline(request.sha256(), baseline -> baseline.ignoring(request.ignore()));
+        return status();
     }
 
     private void checkUpgrade(UpgradeApi.BeginUpgrade request, List<String> nodes) {
@@ -66,7 +72,17 @@ record CloudUpgrades(String node, Optional<NodeProcess> process, UpgradeStore st
 
     @Override
     public UpgradeStatus finish(UpgradeApi.FinishUpgrade request) {
-        return order(state -> state.finish(request.force()), () -> { });
+        return order(state -> state.finish(request.force()), () -> checkFinish(request));
+    }
+
+    /** An instance that has not crashed counts at once, because each step has already waited for it. */
+    private void checkFinish(UpgradeApi.FinishUpgrade request) {
+        Optional.ofNullable(store.read().upgrade()).filter(upgrade -> !request.force())
+                .flatMap(upgrade -> applications.obstacle(upgrade, request.ignore(), Duration.ZERO)).ifPresent(obstacle -> {
+                    throw new ApiException(409,
+                            obstacle.failed() ? UpgradeApi.APPLICATION_FAILED : UpgradeApi.APPLICATION_NOT_READY,
+                            obstacle.text() + ". The upgrade stays open, and 'lazuli upgrade rollback' goes back");
+                });
     }
 
     @Override
@@ -139,7 +155,8 @@ record CloudUpgrades(String node, Optional<NodeProcess> process, UpgradeStore st
         Rollout rollout = state.rollout();
         return new UpgradeStatus(cloud.formatLevel(), FormatLevel.UNDERSTOOD.highest(),
                 upgrade == null ? null : new UpgradeApi.OpenUpgrade(upgrade.version(), upgrade.sha256(),
-                        upgrade.finishAtMillis() == 0 ? null : upgrade.finishAtMillis(), upgrade.problem()),
+                        upgrade.finishAtMillis() == 0 ? null : upgrade.finishAtMillis(), upgrade.problem(),
+                        store.baseline(upgrade.sha256()).ignored()),
                 rollout == null ? null : new UpgradeApi.NodeRollout(rollout.id(), ApiJson.word(rollout.kind()),
                         ApiJson.word(rollout.phase()), rollout.detail(), rollout.steps().stream()
                                 .map(step -> new UpgradeApi.RolloutStep(step.node(), ApiJson.word(step.state()))).toList()));

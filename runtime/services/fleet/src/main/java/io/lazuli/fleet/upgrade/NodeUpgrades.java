@@ -4,6 +4,7 @@ import io.lazuli.api.ApiException;
 import io.lazuli.fleet.upgrade.UpgradeState.Upgrade;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.service.DeploymentInstances;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.Service;
@@ -48,10 +49,12 @@ public final class NodeUpgrades implements Service {
         Duration minReady = Duration.ofMillis(keys.millisIn("min-ready", MIN_READY_MILLIS, MAX_DELAY_MILLIS));
         CloudHealth cloud = new ClusterHealth(node, node.require(Hooks.CloudState.class),
                 Duration.ofMillis(keys.millisIn("stop-delay", 0, MAX_DELAY_MILLIS)));
-        node.routes(new UpgradeRoutes(new CloudUpgrades(id, process, store, archive, cloud))::addTo);
+        // Instances report the times of their machines, and not the cloud's.
+        ApplicationCheck applications = new ApplicationCheck(node.require(DeploymentInstances.class), store, node.machineClock());
+        node.routes(new UpgradeRoutes(new CloudUpgrades(id, process, store, archive, cloud, applications))::addTo);
 
         Optional<RolloutAgent> agent =
-                process.map(own -> new RolloutAgent(id, own, store, archive, cloud, node.clock(), minReady));
+                process.map(own -> new RolloutAgent(id, own, store, archive, cloud, applications, node.clock(), minReady));
         agent.ifPresent(own -> node.repeat(new Periodic.OnEveryNode(NAME, INTERVAL, () -> reconcile(node, own))));
         Supplier<Optional<Upgrade>> open = () -> agent.flatMap(RolloutAgent::openUpgrade);
         node.routes(routes -> routes.amendErrors(error -> open.get().isPresent() ? namingFinish(error) : error));

@@ -1,6 +1,7 @@
 package io.lazuli.fleet.upgrade;
 
 import io.lazuli.api.ApiJson;
+import io.lazuli.fleet.upgrade.ApplicationCheck.Obstacle;
 import io.lazuli.fleet.upgrade.Rollout.Kind;
 import io.lazuli.fleet.upgrade.Rollout.Phase;
 import io.lazuli.fleet.upgrade.Rollout.StepState;
@@ -10,6 +11,7 @@ import io.lazuli.service.blobs.UpgradeArchive;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -23,26 +25,35 @@ final class RolloutAgent {
 
     private static final Logger LOG = LoggerFactory.getLogger(RolloutAgent.class);
     private static final int MAX_SHOWN_OBSTACLES = 5;
+    /** A node tries a Failed instance once a minute. So one that only lacked its database gets another start in this time. */
+    private static final Duration FAILED_TIMEOUT = Duration.ofMinutes(2);
+    /** The hold may end just after a start of the cloud, and the last rollout may have had a short timeout. */
+    private static final Duration MIN_END_OF_HOLD_TIMEOUT = Duration.ofMinutes(10);
 
     private final String node;
     private final NodeProcess process;
     private final UpgradeStore store;
     private final UpgradeArchive archive;
     private final CloudHealth cloud;
+    private final ApplicationCheck applications;
     private final Clock clock;
     private final Duration minReady;
     private volatile UpgradeState seen = UpgradeState.NONE;
     private long progressNanos;
     private OptionalLong servesSinceNanos = OptionalLong.empty();
+    /** Whether the applications have held up the latest round, and since when they have held up every round. */
+    private boolean awaitsApplications;
+    private long awaitsApplicationsSinceNanos;
 
-    /** @param minReady a restarted node must serve so long before it counts as back */
-    RolloutAgent(String node, NodeProcess process, UpgradeStore store, UpgradeArchive archive, CloudHealth cloud, Clock clock,
-            Duration minReady) {
+    /** @param minReady a restarted node must serve so long before it counts as back, and an instance must be Ready so long */
+    RolloutAgent(String node, NodeProcess process, UpgradeStore store, UpgradeArchive archive, CloudHealth cloud,
+            ApplicationCheck applications, Clock clock, Duration minReady) {
         this.node = node;
         this.process = process;
         this.store = store;
         this.archive = archive;
         this.cloud = cloud;
+        this.applications = applications;
         this.clock = clock;
         this.minReady = minReady;
     }
@@ -58,6 +69,10 @@ final class RolloutAgent {
             progressNanos = clock.nanos();
         }
         seen = state;
+        if (!awaitsApplications) {
+            awaitsApplicationsSinceNanos = clock.nanos();
+        }
+        awaitsApplications = false;
         try {
             boolean steady = isSteady(state);
             if (steady && process.onTrial()) {
@@ -66,8 +81,8 @@ final class RolloutAgent {
             if (state.active()) {
                 RolloutPlan.Self self = new RolloutPlan.Self(node, process.incarnation(), process.version(), steady);
                 act(RolloutPlan.next(state, self, TimeUnit.NANOSECONDS.toMillis(clock.nanos() - progressNanos)), state);
-            } else if (!state.finishIfDue(clock.epochMillis()).equals(state)) {
-                store.update(now -> now.finishIfDue(clock.epochMillis()));
+            } else if (state.isHoldOver(clock.epochMillis())) {
+                endHold(state);
             } else if (state.upgrade() == null && !process.onTrial()) {
                 process.deleteOtherVersions();
             }
@@ -95,8 +110,14 @@ final class RolloutAgent {
             case REPORT_RETURN -> advance(state, now -> now.returned(node));
             case REPORT_FALLBACK -> advance(state, now -> now.failed(node,
                     node + " did not come back after its switch, and has returned to the version that it had; see its output"));
+            case VERIFY -> {
+                if (mayProceed(state, "")) {
+                    recordApplications(state);
+                    advance(state, now -> now.done(node));
+                }
+            }
             case COMPLETE -> {
-                if (isWhole(state, "")) {
+                if (mayProceed(state, "")) {
                     advance(state, now -> now.completed(clock.epochMillis()));
                 }
             }
@@ -120,7 +141,9 @@ final class RolloutAgent {
                 process.checkUnchanged(target.get());
             }
             if (target.equals(Optional.of(process.version())) && !process.onTrial()) {
-                return now -> now.checked(node, true, "");
+                // An upgrade that goes on must still verify the steps that it has taken.
+                boolean verifies = state.rollout().kind() == Kind.UPGRADE && state.upgrade().previous().containsKey(node);
+                return now -> now.checked(node, !verifies, "");
             }
             String version = state.rollout().kind() == Kind.UPGRADE ? stage(state.upgrade().sha256()) : "";
             process.checkRestart(target);
@@ -143,7 +166,8 @@ final class RolloutAgent {
 
     private void takeTurn(UpgradeState state) {
         state.target(node).ifPresent(process::prepare);
-        if (isWhole(state, state.rollout().kind() == Kind.UPGRADE ? "" : node)) {
+        if (mayProceed(state, state.rollout().kind() == Kind.UPGRADE ? "" : node)) {
+            recordApplications(state);
             UpgradeState next = advance(state, now -> now.restarting(node, process.incarnation(), process.version()));
             if (next.active() && next.rollout().turn().incarnation().equals(process.incarnation())) {
                 restart(next);
@@ -154,6 +178,49 @@ final class RolloutAgent {
     private void restart(UpgradeState state) {
         cloud.withdraw();
         process.restart(state.target(node), Duration.ofMillis(state.rollout().timeoutMillis()));
+    }
+
+    private void recordApplications(UpgradeState state) {
+        if (state.rollout().kind() == Kind.UPGRADE) {
+            applications.recordSteady(state.upgrade());
+        }
+    }
+
+    /** Rollbacks and restarts do not wait for applications, because they may be the remedy. */
+    private boolean mayProceed(UpgradeState state, String except) {
+        return isWhole(state, except) && (state.rollout().kind() != Kind.UPGRADE || areApplicationsReady(state));
+    }
+
+    /** Stores what is missing, for the status, or stops the upgrade. */
+    private boolean areApplicationsReady(UpgradeState state) {
+        Optional<Obstacle> found = checkApplications(state);
+        found.ifPresent(obstacle -> {
+            if (obstacle.failed() && applicationWaitMillis() >= FAILED_TIMEOUT.toMillis()) {
+                advance(state, now -> now.stopped(obstacle.text()));
+            } else if (!obstacle.text().equals(state.rollout().detail())) {
+                advance(state, now -> now.waiting(obstacle.text()));
+            }
+        });
+        return found.isEmpty();
+    }
+
+    private void endHold(UpgradeState state) {
+        Optional<Obstacle> found = checkApplications(state);
+        if (found.isEmpty()) {
+            store.update(now -> now.equals(state) ? now.finish(false) : now);
+        } else if (applicationWaitMillis() >= Math.max(state.rollout().timeoutMillis(), MIN_END_OF_HOLD_TIMEOUT.toMillis())) {
+            store.update(now -> now.equals(state) ? now.stoppedAtEndOfHold(found.get().text()) : now);
+        }
+    }
+
+    private Optional<Obstacle> checkApplications(UpgradeState state) {
+        Optional<Obstacle> found = applications.obstacle(state.upgrade(), List.of(), minReady);
+        awaitsApplications = found.isPresent();
+        return found;
+    }
+
+    private long applicationWaitMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(clock.nanos() - awaitsApplicationsSinceNanos);
     }
 
     /** Stores what is missing, for the status. */

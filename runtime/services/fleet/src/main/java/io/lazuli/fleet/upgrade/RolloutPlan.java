@@ -4,6 +4,7 @@ import io.lazuli.fleet.upgrade.Rollout.Phase;
 import io.lazuli.fleet.upgrade.Rollout.Step;
 import io.lazuli.fleet.upgrade.Rollout.StepState;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Decides what one node does next in an active rollout. Every node decides for itself, so no leader is needed. It is pure. */
 final class RolloutPlan {
@@ -11,7 +12,7 @@ final class RolloutPlan {
     /** Beside its timeout, a node needs time to prepare fast starts, to stop, and to return to its old version. */
     static final Duration RESTART_ALLOWANCE = Duration.ofMinutes(4);
 
-    enum Action { NONE, CHECK, TAKE_TURN, RESTART, REPORT_RETURN, REPORT_FALLBACK, COMPLETE, TIME_OUT }
+    enum Action { NONE, CHECK, TAKE_TURN, RESTART, REPORT_RETURN, REPORT_FALLBACK, VERIFY, COMPLETE, TIME_OUT }
 
     /** @param steady whether it has served for a while, and is not on trial */
     record Self(String node, String incarnation, String version, boolean steady) {}
@@ -34,7 +35,7 @@ final class RolloutPlan {
             return Action.NONE;
         }
         return switch (turn.state()) {
-            case WAITING -> Action.TAKE_TURN;
+            case WAITING -> state.target(self.node()).equals(Optional.of(self.version())) ? Action.VERIFY : Action.TAKE_TURN;
             case RESTARTING -> turn.incarnation().equals(self.incarnation()) ? Action.RESTART : afterRestart(state, self);
             case DONE -> Action.COMPLETE;
             case CHECKING, FAILED -> Action.NONE;

@@ -3,6 +3,7 @@ package io.lazuli.fleet.upgrade;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Call;
 import io.lazuli.api.Empty;
+import io.lazuli.api.Name;
 import io.lazuli.api.Routes;
 import io.lazuli.api.fleet.UpgradeApi;
 import io.lazuli.kernel.files.FileDigest;
@@ -33,9 +34,13 @@ public record UpgradeRoutes(UpgradeOperations upgrades) {
         });
         routes.serve(UpgradeApi.BEGIN, (request, call) -> {
             noteDigest(request.sha256(), call);
+            request.ignore().forEach(Name.DEPLOYMENT::checked);
             return blocking(() -> upgrades.begin(request));
         });
-        routes.serve(UpgradeApi.FINISH, request -> blocking(() -> upgrades.finish(request)));
+        routes.serve(UpgradeApi.FINISH, request -> {
+            request.ignore().forEach(Name.DEPLOYMENT::checked);
+            return blocking(() -> upgrades.finish(request));
+        });
         routes.serve(UpgradeApi.ROLLBACK, request -> blocking(() -> upgrades.rollBack(request)));
         routes.serve(UpgradeApi.RESTART, (request, call) -> blocking(() -> {
             UpgradeApi.UpgradeStatus begun = upgrades.restart(request);

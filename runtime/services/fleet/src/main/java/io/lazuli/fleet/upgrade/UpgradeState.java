@@ -54,6 +54,11 @@ record UpgradeState(Upgrade upgrade, Rollout rollout) {
         return active() && rollout.kind() == kind;
     }
 
+    /** Whether the stored {@link ApplicationBaseline} is still needed. A rollback may end on a version that leaves it behind. */
+    boolean keepsBaseline() {
+        return upgrade != null && rollout.kind() != Kind.ROLLBACK;
+    }
+
     /** The version that the active rollout wants on one of its nodes. A restart wants none. */
     Optional<String> target(String node) {
         return switch (rollout.kind()) {
@@ -120,9 +125,13 @@ record UpgradeState(Upgrade upgrade, Rollout rollout) {
         return new UpgradeState(null, rollout);
     }
 
-    UpgradeState finishIfDue(long nowMillis) {
-        boolean due = upgrade != null && !active() && upgrade.finishAtMillis() != 0 && nowMillis >= upgrade.finishAtMillis();
-        return due ? finish(false) : this;
+    boolean isHoldOver(long nowMillis) {
+        return upgrade != null && !active() && upgrade.finishAtMillis() != 0 && nowMillis >= upgrade.finishAtMillis();
+    }
+
+    /** The level stays held, although all nodes have the version. */
+    UpgradeState stoppedAtEndOfHold(String reason) {
+        return new UpgradeState(stoppedUpgrade(reason), rollout);
     }
 
     void requireIdle() {
@@ -152,7 +161,17 @@ record UpgradeState(Upgrade upgrade, Rollout rollout) {
         return new UpgradeState(upgrade.with(previous), next);
     }
 
+    /**
+     * In an upgrade the node waits once more and keeps the turn, because the next node may run a version that checks no
+     * applications. Every version accepts a rollback while a node waits.
+     */
     UpgradeState returned(String node) {
+        return rollout.kind() != Kind.UPGRADE ? done(node)
+                : new UpgradeState(upgrade, rollout.with(new Step(node, StepState.WAITING, "")))
+                        .waiting(node + " is back, and checks the cloud");
+    }
+
+    UpgradeState done(String node) {
         return new UpgradeState(upgrade, rollout.with(new Step(node, StepState.DONE, "")));
     }
 
@@ -164,12 +183,16 @@ record UpgradeState(Upgrade upgrade, Rollout rollout) {
     UpgradeState stopped(String reason) {
         Upgrade left = switch (rollout.kind()) {
             case RESTART -> upgrade;
-            case UPGRADE -> upgrade.previous().isEmpty() ? null : upgrade.with(0, "the upgrade has stopped: " + reason
-                    + ". 'lazuli upgrade' with the same archive goes on, and 'lazuli upgrade rollback' goes back");
+            case UPGRADE -> upgrade.previous().isEmpty() ? null : stoppedUpgrade(reason);
             case ROLLBACK -> upgrade.with(0, "the rollback has stopped: " + reason
                     + ". 'lazuli upgrade rollback' goes on, with --force also in a cloud that is not whole");
         };
         return new UpgradeState(left, rollout.in(Phase.STOPPED, reason));
+    }
+
+    private Upgrade stoppedUpgrade(String reason) {
+        return upgrade.with(0, "the upgrade has stopped: " + reason
+                + ". 'lazuli upgrade' with the same archive goes on, and 'lazuli upgrade rollback' goes back");
     }
 
     UpgradeState completed(long nowMillis) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.function.Executable;
 
 class RolloutTest {
 
-    private static final int FAULTY_ROUNDS = 22;
+    private static final int FAULTY_ROUNDS = 25;
     private static final int FAULT_KINDS = 16;
 
     private final SimulatedCloud cloud = new SimulatedCloud();
@@ -52,7 +52,8 @@ class RolloutTest {
         cloud.clock.advanceMillis(2 * UpgradeState.HOLD.toMillis());
         cloud.round();
         assertRefused("UpgradeStopped", () -> finish(false));
-        assertRefused("UpgradeOpen", () -> cloud.orders.begin(new UpgradeApi.BeginUpgrade(null, "other", false, 60)));
+        assertRefused("UpgradeOpen",
+                () -> cloud.orders.begin(new UpgradeApi.BeginUpgrade(null, "other", false, 60, List.of())));
 
         second.failsTrials = false;
         upgrade();
@@ -186,7 +187,7 @@ class RolloutTest {
     }
 
     private void upgrade() {
-        cloud.orders.begin(new UpgradeApi.BeginUpgrade(null, NEW, false, TIMEOUT_SECONDS));
+        cloud.orders.begin(new UpgradeApi.BeginUpgrade(null, NEW, false, TIMEOUT_SECONDS, List.of()));
     }
 
     private void rollBack() {
@@ -198,7 +199,7 @@ class RolloutTest {
     }
 
     private void finish(boolean force) {
-        cloud.orders.finish(new UpgradeApi.FinishUpgrade(force));
+        cloud.orders.finish(new UpgradeApi.FinishUpgrade(force, List.of()));
     }
 
     private static void assertRefused(String code, Executable order) {

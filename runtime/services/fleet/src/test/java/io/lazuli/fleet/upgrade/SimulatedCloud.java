@@ -3,10 +3,11 @@ package io.lazuli.fleet.upgrade;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.api.ApiJson;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.ManualClock;
+import io.lazuli.service.DeploymentInstances;
 import io.lazuli.service.blobs.UpgradeArchive;
+import io.lazuli.storage.store.MemoryRowStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -16,10 +17,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Real agents on nodes that only pretend to restart. */
-final class SimulatedCloud implements UpgradeStore, UpgradeArchive {
+final class SimulatedCloud implements UpgradeStore, UpgradeArchive, DeploymentInstances {
 
     static final String OLD = "installed";
     static final String NEW = "b".repeat(64);
@@ -28,18 +30,24 @@ final class SimulatedCloud implements UpgradeStore, UpgradeArchive {
     private static final int MAX_ROUNDS = 10_000;
 
     final ManualClock clock = new ManualClock(1);
+    final ApplicationCheck applications = new ApplicationCheck(this, this, clock);
     final List<Machine> machines = List.of(new Machine("a"), new Machine("b"), new Machine("c"));
-    final CloudUpgrades orders = new CloudUpgrades("a", Optional.of(machines.getFirst()), this, this, machines.getFirst());
+    final CloudUpgrades orders =
+            new CloudUpgrades("a", Optional.of(machines.getFirst()), this, this, machines.getFirst(), applications);
     final List<String> restarts = new ArrayList<>();
     List<String> missingCopies = List.of();
     List<String> ofRoot = List.of();
     /** Whether the next write is applied, but its answer is lost. */
     boolean losesAnswer;
-    private byte[] stored = ApiJson.write(UpgradeState.NONE);
+    Supplier<List<Instance>> instances = List::of;
+    List<String> neverUp = List.of();
+    /** Whether the old version is one that neither records nor checks applications. */
+    boolean oldIgnoresApplications;
+    private final UpgradeStore stored = new UpgradeStore.InRows(new MemoryRowStore());
 
     void round() {
         clock.advanceMillis(2_000);
-        machines.stream().filter(machine -> machine.on).forEach(machine -> machine.agent.reconcile());
+        machines.stream().filter(machine -> machine.on).forEach(Machine::reconcile);
     }
 
     void runUntil(BooleanSupplier condition) {
@@ -60,16 +68,36 @@ final class SimulatedCloud implements UpgradeStore, UpgradeArchive {
 
     @Override
     public UpgradeState read() {
-        return ApiJson.read(stored, UpgradeState.class);
+        return stored.read();
     }
 
     @Override
     public UpgradeState update(UnaryOperator<UpgradeState> change) {
-        stored = ApiJson.write(change.apply(read()));
+        stored.update(change);
         if (losesAnswer) {
             throw new CancellationException("the leader is lost");
         }
         return read();
+    }
+
+    @Override
+    public ApplicationBaseline baseline(String sha256) {
+        return stored.baseline(sha256);
+    }
+
+    @Override
+    public void updateBaseline(String sha256, UnaryOperator<ApplicationBaseline> change) {
+        stored.updateBaseline(sha256, change);
+    }
+
+    @Override
+    public List<Instance> desired() {
+        return instances.get();
+    }
+
+    @Override
+    public boolean hasComeUp(String deployment) {
+        return !neverUp.contains(deployment);
     }
 
     @Override
@@ -107,7 +135,20 @@ final class SimulatedCloud implements UpgradeStore, UpgradeArchive {
         void boot() {
             running = selected;
             starts++;
-            agent = new RolloutAgent(name, this, SimulatedCloud.this, SimulatedCloud.this, this, clock, Duration.ofSeconds(10));
+            agent = new RolloutAgent(name, this, SimulatedCloud.this, SimulatedCloud.this, this, applications, clock,
+                    Duration.ofSeconds(10));
+        }
+
+        private void reconcile() {
+            UpgradeState state = read();
+            boolean hasTurn = state.active() && state.rollout().kind() == Rollout.Kind.UPGRADE
+                    && state.rollout().phase() == Rollout.Phase.RUNNING
+                    && state.rollout().turn().equals(new Rollout.Step(name, Rollout.StepState.WAITING, ""));
+            if (hasTurn && oldIgnoresApplications && running.equals(OLD)) {
+                restart(update(now -> now.restarting(name, incarnation(), OLD)).target(name), Duration.ZERO);
+            } else {
+                agent.reconcile();
+            }
         }
 
         @Override

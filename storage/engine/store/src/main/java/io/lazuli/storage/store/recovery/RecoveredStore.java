@@ -210,7 +210,8 @@ public final class RecoveredStore implements AutoCloseable {
             throw new IllegalStateException("a trial depends on the files that it was made of");
         }
         write(Retirement.PARTITION, List.of(new RowOp.DeleteRange(new byte[0], null)));
-        write(FormatRow.PARTITION, List.of(FormatHold.set(false), new RowOp.Delete(FormatHold.holderKey())));
+        write(FormatRow.PARTITION, List.of(FormatHold.set(false), new RowOp.Delete(FormatHold.holderKey()),
+                new RowOp.Delete(FormatHold.baselineKey())));
         write(FormatRow.PARTITION, List.of(new RowOp.Put(FormatRow.KEY, new FormatRow(formatLevel, Map.of()).encode())));
         for (int number = 1; number < groups(); number++) {
             write(GroupRow.PARTITION, List.of(new GroupRow(number, true, List.of()).put()));

@@ -17,6 +17,11 @@ public final class FormatHold {
         return new byte[] {3};
     }
 
+    /** The key under which the holder keeps what ran before it began. Versions below format level 31 never read it. */
+    public static byte[] baselineKey() {
+        return new byte[] {4};
+    }
+
     /** For a batch of {@link FormatRow#PARTITION}. */
     public static RowOp set(boolean held) {
         return held ? new RowOp.Put(KEY, new byte[] {1}) : new RowOp.Delete(KEY);
