@@ -32,10 +32,12 @@ import org.apache.pekko.cluster.UniqueAddress;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Down;
 import org.apache.pekko.cluster.typed.Subscribe;
+import org.apache.pekko.remote.DefaultFailureDetectorRegistry;
 import org.apache.pekko.remote.artery.ThisActorSystemQuarantinedEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.jdk.javaapi.CollectionConverters;
+import scala.jdk.javaapi.OptionConverters;
 
 /**
  * Removes members that are gone ({@link DowningPlan}), and ends this life of the node if the others have removed it:
@@ -66,6 +68,7 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
     private final BooleanSupplier leadsStore;
     private final Clock clock;
     private final Cluster cluster;
+    private final DefaultFailureDetectorRegistry<Address> detectors;
     private final long silenceNanos;
     private final DowningPlan plan;
     private final Quarantines quarantines = new Quarantines();
@@ -104,6 +107,8 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
         this.leadsStore = leadsStore;
         this.clock = clock;
         this.cluster = Cluster.get(context.getSystem());
+        this.detectors = (DefaultFailureDetectorRegistry<Address>)
+                org.apache.pekko.cluster.Cluster.get(context.getSystem().classicSystem()).failureDetector();
         this.silenceNanos = silenceMillis * 1_000_000;
         Config detector = context.getSystem().settings().config().getConfig("pekko.cluster.failure-detector");
         this.plan = new DowningPlan(
@@ -234,7 +239,19 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
                 members.keySet().stream().filter(member -> hasEnded(member.address(), nowNanos)).collect(Collectors.toSet()),
                 replaced.members(),
                 Math.min(Math.round(silenceNanos * crowding.current()) + lateness.excuseNanos(),
-                        DowningPlan.MAX_SILENCE_NANOS));
+                        DowningPlan.MAX_SILENCE_NANOS),
+                heartbeatAgeNanos(members.keySet()));
+    }
+
+    private Map<UniqueAddress, Long> heartbeatAgeNanos(Set<UniqueAddress> members) {
+        Map<UniqueAddress, Long> ageNanos = new HashMap<>();
+        for (UniqueAddress member : members) {
+            if (OptionConverters.toJava(detectors.failureDetector(member.address())).orElse(null)
+                    instanceof PeerFailureDetector detector) {
+                ageNanos.put(member, detector.nanosSinceHeartbeat());
+            }
+        }
+        return ageNanos;
     }
 
     /** Within two ticks, also late ones, since it is looked for at each of them. */

@@ -19,8 +19,8 @@ import org.apache.pekko.cluster.UniqueAddress;
  *     closed, otherwise after a time, which is longer if several are silent: that may be a busy machine. So nobody is
  *     removed without a majority, and at most one side of a divided network removes the other.
  * <li>Two members that cannot reach each other, while others reach both, keep everybody from joining and leaving. If
- * that lasts, the leader of
- *     group 0 removes one of them. It does the same, sooner, if a member that is to be removed waits for it.
+ *     that lasts, the leader of group 0 removes one of them. It does the same, sooner, if a member that is to be removed waits
+ *     for it. The link counts against a member only if the leader itself hears the other end.
  * </ol>
  *
  * <p>Every node decides; they act one after the other, so that usually one does.
@@ -40,7 +40,12 @@ final class DowningPlan {
     private static final Comparator<UniqueAddress> BY_ADDRESS = Comparator.comparing(UniqueAddress::toString);
 
     /** {@code observer} cannot reach {@code subject}. */
-    record Broken(UniqueAddress observer, UniqueAddress subject) {}
+    record Broken(UniqueAddress observer, UniqueAddress subject) {
+
+        UniqueAddress otherThan(UniqueAddress end) {
+            return end.equals(observer) ? subject : observer;
+        }
+    }
 
     /**
      * @param members that are not being removed yet, with their nodes
@@ -51,13 +56,17 @@ final class DowningPlan {
      * @param ended members whose ports are closed
      * @param replaced members that have just lost a leadership, see {@link ReplacedLeaders}
      * @param silenceNanos for so long a member that is only silent may be unreachable, and two for twice as long
+     * @param heartbeatAgeNanos how long this node has not heard each member that it monitors
      */
     record View(
             UniqueAddress self, Map<UniqueAddress, NodeId> members, boolean removalWaits, Set<Broken> broken, Set<NodeId> voters,
-            int majority, boolean leadsStore, Set<UniqueAddress> ended, Set<UniqueAddress> replaced, long silenceNanos) {}
+            int majority, boolean leadsStore, Set<UniqueAddress> ended, Set<UniqueAddress> replaced, long silenceNanos,
+            Map<UniqueAddress, Long> heartbeatAgeNanos) {}
 
     private final Map<UniqueAddress, Long> goneSinceNanos = new HashMap<>();
     private final Map<Broken, Long> brokenSinceNanos = new HashMap<>();
+    /** When this node last had no recent heartbeat of a member. The others need time to learn that it answers again. */
+    private final Map<UniqueAddress, Long> lastUnheardNanos = new HashMap<>();
     private final long detectionNanos;
 
     /** @param detectionNanos how long this node needs to miss a member; one that misses it sooner is no disturber */
@@ -132,18 +141,31 @@ final class DowningPlan {
     /**
      * Of those that cannot reach each other never this node. First one that has ended, then the one that is in most such pairs:
      * an overloaded member misses many healthy ones. Then the greater address, which is the same seen from all.
+     *
+     * <p>A busy leader excuses the silence of a dead member for long, so no majority misses it yet. That is no broken link.
      */
     private Optional<UniqueAddress> disturber(View view, long nowNanos) {
         long limitNanos = Math.max(view.removalWaits() ? BLOCKING_NANOS : DISAGREEMENT_NANOS,
                 detectionNanos + view.silenceNanos());
+        lastUnheardNanos.keySet().retainAll(view.members().keySet());
+        view.heartbeatAgeNanos().forEach((member, ageNanos) -> {
+            if (ageNanos >= limitNanos / 2) {
+                lastUnheardNanos.put(member, nowNanos);
+            }
+        });
         Map<UniqueAddress, Integer> pairs = new HashMap<>();
         Set<UniqueAddress> due = new HashSet<>();
         brokenSinceNanos.forEach((pair, sinceNanos) -> {
             List<UniqueAddress> both = List.of(pair.observer(), pair.subject());
             if (view.members().keySet().containsAll(both)) {
-                both.forEach(member -> pairs.merge(member, 1, Integer::sum));
-                if (nowNanos - sinceNanos >= limitNanos) {
-                    due.addAll(both);
+                for (UniqueAddress member : both) {
+                    Long unheardNanos = lastUnheardNanos.get(pair.otherThan(member));
+                    if (unheardNanos == null || nowNanos - unheardNanos >= limitNanos) {
+                        pairs.merge(member, 1, Integer::sum);
+                        if (nowNanos - sinceNanos >= limitNanos) {
+                            due.add(member);
+                        }
+                    }
                 }
             }
         });

@@ -68,6 +68,11 @@ public final class PeerFailureDetector implements FailureDetector, FailureDetect
         return crowding > 1 && nanos.getAsLong() - lastHeartbeatNanos < Math.min(crowding * acceptablePauseNanos, maxNanos);
     }
 
+    /** The time since the member's last heartbeat, whether or not load excuses it. */
+    synchronized long nanosSinceHeartbeat() {
+        return nanos.getAsLong() - lastHeartbeatNanos;
+    }
+
     @Override
     public boolean isMonitoring() {
         return silence.isMonitoring();

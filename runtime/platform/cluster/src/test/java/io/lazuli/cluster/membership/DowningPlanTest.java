@@ -25,6 +25,7 @@ class DowningPlanTest {
     private final DowningPlan plan = new DowningPlan(0);
     private final Set<Broken> broken = new HashSet<>();
     private final Set<UniqueAddress> ended = new HashSet<>();
+    private final Map<UniqueAddress, Long> heartbeatAgeNanos = new HashMap<>();
     private List<UniqueAddress> voters = List.of(A, B, C);
     private final ReplacedLeaders replaced = new ReplacedLeaders();
     private long silenceNanos = SILENCE_NANOS;
@@ -119,6 +120,36 @@ class DowningPlanTest {
         assertEquals(Set.of(B), removedBy(C, DowningPlan.DISAGREEMENT_NANOS));
         leadsStore = false;
         assertEquals(Set.of(), removedBy(C, DowningPlan.DISAGREEMENT_NANOS));
+    }
+
+    @Test
+    void nobodyGoesForMissingAMemberThatTheLeaderHasNotHeardEither() {
+        leadsStore = true;
+        cannotReach(C, B);
+        assertEquals(Set.of(), removedBy(A, 0));
+        heartbeatAgeNanos.put(B, DowningPlan.DISAGREEMENT_NANOS);
+        assertEquals(Set.of(B), removedBy(A, DowningPlan.DISAGREEMENT_NANOS));
+        heartbeatAgeNanos.put(B, SILENCE_NANOS);
+        assertEquals(Set.of(B), removedBy(A, 2 * DowningPlan.DISAGREEMENT_NANOS - 1));
+        assertEquals(Set.of(C), removedBy(A, 2 * DowningPlan.DISAGREEMENT_NANOS));
+    }
+
+    @Test
+    void nobodyGoesForWhatAMemberHasSaidBeforeItFellSilent() {
+        leadsStore = true;
+        cannotReach(B, C);
+        assertEquals(Set.of(), removedBy(A, 0));
+        heartbeatAgeNanos.put(B, DowningPlan.DISAGREEMENT_NANOS);
+        assertEquals(Set.of(B), removedBy(A, DowningPlan.DISAGREEMENT_NANOS));
+    }
+
+    @Test
+    void aLeaderThatHearsNeitherEndOfALinkWaits() {
+        leadsStore = true;
+        cannotReach(B, C);
+        assertEquals(Set.of(), removedBy(A, 0));
+        List.of(B, C).forEach(member -> heartbeatAgeNanos.put(member, DowningPlan.DISAGREEMENT_NANOS));
+        assertEquals(Set.of(), removedBy(A, DowningPlan.DISAGREEMENT_NANOS));
     }
 
     @Test
@@ -234,7 +265,7 @@ class DowningPlanTest {
         Set<NodeId> voting = voters.stream().map(DowningPlanTest::node).collect(Collectors.toUnmodifiableSet());
         return plan.toRemove(new DowningPlan.View(
                 self, members, removalWaits, Set.copyOf(broken), voting, majority, leadsStore, ended, replaced.members(),
-                silenceNanos), nowNanos);
+                silenceNanos, heartbeatAgeNanos), nowNanos);
     }
 
     private static NodeId node(UniqueAddress member) {

@@ -37,6 +37,7 @@ class PeerFailureDetectorTest {
         nowNanos += 15 * SECOND;
         crowding.tick(0, 18);
         assertTrue(detector.isAvailable());
+        assertEquals(15 * SECOND, detector.nanosSinceHeartbeat());
         crowding.tick(0, 1);
         assertFalse(detector.isAvailable());
         crowding.tick(0, 18);
