@@ -35,7 +35,7 @@ record NetworkSupport(ServiceContext node, ComputeNodes nodes, NetworkMarker mar
     /**
      * @param obstacle what the cloud lacks, with the remedy
      * @param warnings name the nodes that cannot do what others can
-     * @param temporary whether a node that has not answered may be able to
+     * @param temporary whether the obstacle is only that nodes are late
      */
     record Verdict(Optional<String> obstacle, List<String> warnings, boolean temporary) {
 
@@ -57,6 +57,19 @@ record NetworkSupport(ServiceContext node, ComputeNodes nodes, NetworkMarker mar
                 return new Verdict(silence, List.of(), true);
             }
             return lacking(problems.isEmpty() ? "the cloud has no compute node; start one" : problems.getFirst());
+        }
+
+        /**
+         * For a project that gets a network where the cloud can give one.
+         *
+         * @throws FabricException if that is not known yet
+         */
+        Verdict settled(String project) {
+            if (temporary) {
+                throw new FabricException(FabricErrorCode.UNAVAILABLE, "project '" + project + "' was not created: "
+                        + obstacle.orElseThrow() + ", and try again; with --no-network it shares the network of the nodes");
+            }
+            return this;
         }
 
         /** @throws FabricException if there is an obstacle */

@@ -81,7 +81,8 @@ record ProjectChanges(
         }
         return wanted && request.network() == null && !own.isEmpty()
                 ? add(entry, request, Verdict.lacking("its deployments do; check what they must reach"))
-                : examine(wanted, begunNanos).thenCompose(verdict -> add(entry, request, verdict));
+                : examine(wanted, begunNanos).thenCompose(verdict ->
+                        add(entry, request, request.network() == null ? verdict.settled(name) : verdict));
     }
 
     private CompletionStage<List<String>> add(ProjectEntry entry, ProjectApi.Create request, Verdict verdict) {

@@ -25,13 +25,21 @@ class NetworkSupportTest {
     private static final NodeId TWO = new NodeId("two");
 
     @Test
-    void oneAbleNodeIsEnoughAndSilenceFailsOnlyWhoRequiresANetwork() {
+    void oneAbleNodeIsEnoughAndSilenceIsATemporaryObstacle() {
         assertEquals(Verdict.NO_OBJECTION, verdict(Map.of(ONE, "")));
         assertEquals(1, verdict(Map.of(ONE, "", TWO, "no nft")).required("blue").warnings().size());
         assertTrue(verdict(Map.of(ONE, "no nft", TWO, "no nft")).obstacle().orElseThrow().endsWith("no nft"));
         Verdict silence = verdict(Map.of(ONE, "no nft"));
         assertTrue(silence.obstacle().orElseThrow().startsWith("two has not told"));
         assertTrue(assertThrows(FabricException.class, () -> silence.required("blue")).isTemporary());
+    }
+
+    @Test
+    void aProjectFallsBackToTheSharedNetworkOnlyWhenAllNodesHaveAnswered() {
+        Verdict unable = verdict(Map.of(ONE, "no nft", TWO, "no nft"));
+        assertEquals(unable, unable.settled("blue"));
+        FabricException late = assertThrows(FabricException.class, () -> verdict(Map.of(ONE, "no nft")).settled("blue"));
+        assertTrue(late.isTemporary() && late.getMessage().contains("--no-network"), late.getMessage());
     }
 
     @Test
