@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 
 /** Whether a node's disks are fast enough, and how long their room lasts. */
 final class DiskRules {
@@ -22,7 +23,10 @@ final class DiskRules {
     private static final long TOO_SLOW_MICROS = 1_000_000;
     /** A trend is looked for in each: a flood shows in the first, slow growth in the last. */
     private static final List<Duration> WINDOWS = List.of(Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6));
-    private static final long MIN_WINDOW_MILLIS = Duration.ofMinutes(2).toMillis();
+    /** An upload or a restore takes minutes, so a shorter history shows no trend. */
+    private static final long MIN_WINDOW_MILLIS = Duration.ofMinutes(8).toMillis();
+    /** A trend must show in each of so many parts of a window. */
+    private static final int WINDOW_PARTS = 5;
     /** A trend is believed for so many times the span in which it was seen. */
     private static final int REACH = 24;
     private static final long SOON_MILLIS = Duration.ofDays(3).toMillis();
@@ -89,17 +93,18 @@ final class DiskRules {
         }
     }
 
-    /** By the slower half of the window, so that one large file is no trend. Empty if the disk is not full soon. */
+    /** By the slowest part of the window, so that one burst is no trend. Empty if the disk is not full soon. */
     private static OptionalLong millisUntilFull(Disk disk, List<Facts.FreeSpace> history, Duration window) {
         List<Facts.FreeSpace> samples = new ArrayList<>(history);
         samples.removeIf(room -> room.ageMillis() > window.toMillis());
         samples.add(new Facts.FreeSpace(0, disk.freeBytes()));
         Facts.FreeSpace first = samples.getFirst();
-        if (samples.size() < 3 || first.ageMillis() < MIN_WINDOW_MILLIS) {
+        if (samples.size() <= WINDOW_PARTS || first.ageMillis() < MIN_WINDOW_MILLIS) {
             return OptionalLong.empty();
         }
-        Facts.FreeSpace middle = samples.get((samples.size() - 1) / 2);
-        double bytesPerMilli = Math.min(rate(first, middle), rate(middle, samples.getLast()));
+        int last = samples.size() - 1;
+        double bytesPerMilli = IntStream.range(0, WINDOW_PARTS).mapToDouble(part ->
+                rate(samples.get(part * last / WINDOW_PARTS), samples.get((part + 1) * last / WINDOW_PARTS))).min().orElseThrow();
         double millis = (disk.freeBytes() - disk.reserveBytes()) / bytesPerMilli;
         return bytesPerMilli > 0 && millis < Math.min(SOON_MILLIS, REACH * first.ageMillis())
                 ? OptionalLong.of((long) millis) : OptionalLong.empty();

@@ -146,6 +146,17 @@ class JudgeTest {
     }
 
     @Test
+    void oneBurstOfMinutesIsNoTrendWheneverItHappens() {
+        for (int uptimeMinutes : List.of(3, 6, 10, 30, 360)) {
+            for (int endedAgo = 0; endedAgo < uptimeMinutes; endedAgo++) {
+                int ended = endedAgo;
+                c.room = history(uptimeMinutes, minutesAgo -> 100 * GIB + Math.clamp(minutesAgo - ended, 0, 5) * 10 * GIB);
+                assertEquals(List.of(), judge().findings(), () -> "ended " + ended + " of " + uptimeMinutes + " minutes ago");
+            }
+        }
+    }
+
+    @Test
     void oneLargeFileAShortTrendAndFreedRoomAreNoFinding() {
         for (List<Facts.FreeSpace> room : List.of(
                 history(360, minutesAgo -> minutesAgo > 3 ? 190 * GIB : 100 * GIB),
