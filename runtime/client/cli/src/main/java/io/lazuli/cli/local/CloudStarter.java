@@ -123,6 +123,8 @@ public final class CloudStarter {
             Thread.ofPlatform().daemon().start(PrivateKeys::generate);
         }
         List<String> warnings = new ArrayList<>(LostConf.restore(cloud, portOffset));
+        cloud.nodes().stream().filter(node -> !node.conf().resolved() && node.process().isEmpty())
+                .forEach(launcher::requireVariables);
         tls.requireForNetworks(cloud.nodes(), count(cloud.nodes(), nodes));
         tls.configure(cloud, cloud.nodes(), succeeds);
         security.ifPresentOrElse(wanted -> wanted.configure(cloud), () -> LocalSecurity.requireIntact(cloud));

@@ -3,6 +3,8 @@ package io.lazuli.cli.local;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigResolveOptions;
+import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.SettingsException;
@@ -43,11 +45,12 @@ import java.util.stream.Collectors;
  * @param adminToken what requests to the management API must carry
  * @param moved the entries of {@code lazuli.cloud.moved}
  * @param development whether the node has the emulator's account
+ * @param resolved whether this process has all variables of the file
  */
 public record NodeConf(
         String id, String dataDirectory, String host, List<String> roles, List<String> join, Map<String, Integer> ports,
         int sharedGatewayPort, Optional<String> adminToken, List<String> moved, boolean development, Tls tls,
-        Map<String, FollowingPort> followingPorts, Secured secured) {
+        Map<String, FollowingPort> followingPorts, Secured secured, boolean resolved) {
 
     /** Beside the files of a recovered cloud's nodes, which include it: the cloud's name, accounts and settings. */
     public static final String CLOUD_FILE = "cloud.conf";
@@ -162,23 +165,8 @@ public record NodeConf(
     static NodeConf read(Path directory, Function<CloudFiles, SettingsFile> choice) {
         Path file = directory.resolve(FILE);
         try {
-            Map<String, Object> defaults = new LinkedHashMap<>();
-            PortPlan.ports(1, 0).forEach((name, port) -> defaults.put("lazuli.ports." + name, port));
-            defaults.put("lazuli.node.id", directory.getFileName().toString());
-            defaults.put("lazuli.node.host", "127.0.0.1");
-            defaults.put("lazuli.admin.token", "");
-            defaults.put("lazuli.mode", "development");
-            defaults.put("lazuli.node.roles", List.of("storage", "compute", "edge"));
-            defaults.put("lazuli.node.data-dir", directory.toString());
-            defaults.put("lazuli.join", List.of());
-            defaults.put(MovedAddresses.KEY, List.of());
-            defaults.put(DataDirectory.HERE, directory.toString());
-            if (isBlank(file)) {
-                throw new CliException(file + " is empty, probably after a power cut; 'lazuli up' restores it if it can");
-            }
-            Config own = ConfigFile.parse(file);
-            CloudFiles files = CloudFiles.of(file, own);
-            Config config = files.around(own, choice.apply(files)).withFallback(ConfigFactory.parseMap(defaults)).resolve();
+            Config known = unresolved(directory, choice).resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
+            Config config = withoutUnknownSecrets(known);
             Map<String, Integer> ports = new LinkedHashMap<>();
             PortPlan.ports(1, 0).keySet().forEach(name -> ports.put(name, config.getInt("lazuli.ports." + name)));
             int shared = config.hasPath(SHARED_GATEWAY) ? config.getInt(SHARED_GATEWAY) : usualSharedPort(directory, ports);
@@ -188,10 +176,61 @@ public record NodeConf(
                     Optional.of(config.getString("lazuli.admin.token")).filter(token -> !token.isBlank()),
                     config.getStringList(MovedAddresses.KEY), config.getString("lazuli.mode").equals("development"),
                     Tls.of(config), FollowingPort.allOf(config),
-                    new Secured(DevelopmentMode.isSecured(config), DevelopmentMode.accountKey(config)));
+                    new Secured(DevelopmentMode.isSecured(config), DevelopmentMode.accountKey(config)), known.isResolved());
+        } catch (ConfigException.NotResolved e) {
+            requireVariables(directory, Map.of());
+            throw new CliException("cannot use " + file + ": " + e.getMessage());
         } catch (ConfigException | SettingsException e) {
             throw new CliException("cannot use " + file + ": " + e.getMessage());
         }
+    }
+
+    /**
+     * Only a node's start needs all variables of its file.
+     *
+     * @param variables that the node gets besides those of this process
+     * @throws CliException if one is missing; it names the variable
+     */
+    static void requireVariables(Path directory, Map<String, String> variables) {
+        try {
+            unresolved(directory, CloudFiles::next).withFallback(ConfigValueFactory.fromMap(variables)).resolve();
+        } catch (ConfigException | SettingsException e) {
+            throw new CliException("cannot use " + directory.resolve(FILE) + ": " + e.getMessage());
+        }
+    }
+
+    /** An unknown token counts as none, and an unknown key only as not the published one. */
+    private static Config withoutUnknownSecrets(Config known) {
+        Config config = known;
+        for (var secret : Map.of("lazuli.admin.token", "", DevelopmentMode.ACCOUNT_KEY, "unknown").entrySet()) {
+            try {
+                config.hasPath(secret.getKey());
+            } catch (ConfigException.NotResolved unset) {
+                config = config.withValue(secret.getKey(), ConfigValueFactory.fromAnyRef(secret.getValue()));
+            }
+        }
+        return config;
+    }
+
+    private static Config unresolved(Path directory, Function<CloudFiles, SettingsFile> choice) {
+        Path file = directory.resolve(FILE);
+        Map<String, Object> defaults = new LinkedHashMap<>();
+        PortPlan.ports(1, 0).forEach((name, port) -> defaults.put("lazuli.ports." + name, port));
+        defaults.put("lazuli.node.id", directory.getFileName().toString());
+        defaults.put("lazuli.node.host", "127.0.0.1");
+        defaults.put("lazuli.admin.token", "");
+        defaults.put("lazuli.mode", "development");
+        defaults.put("lazuli.node.roles", List.of("storage", "compute", "edge"));
+        defaults.put("lazuli.node.data-dir", directory.toString());
+        defaults.put("lazuli.join", List.of());
+        defaults.put(MovedAddresses.KEY, List.of());
+        defaults.put(DataDirectory.HERE, directory.toString());
+        if (isBlank(file)) {
+            throw new CliException(file + " is empty, probably after a power cut; 'lazuli up' restores it if it can");
+        }
+        Config own = ConfigFile.parse(file);
+        CloudFiles files = CloudFiles.of(file, own);
+        return files.around(own, choice.apply(files)).withFallback(ConfigFactory.parseMap(defaults));
     }
 
     /** For a node whose file names none: that of the cloud's first node, which by default is its gateway's port. */

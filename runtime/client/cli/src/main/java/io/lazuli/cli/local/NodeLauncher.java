@@ -63,6 +63,11 @@ public final class NodeLauncher {
         return new NodeLauncher(command, environment, Mode.DETACHED);
     }
 
+    /** @throws CliException if the node's file needs a variable that it would not get */
+    void requireVariables(LocalNode node) {
+        NodeConf.requireVariables(node.directory(), environment);
+    }
+
     ProcessHandle start(LocalNode node, List<String> arguments) {
         Optional<Path> setsid = findOnPath("setsid").filter(program -> mode != Mode.SAME_SESSION);
         boolean detaches = mode == Mode.DETACHED && setsid.isPresent();

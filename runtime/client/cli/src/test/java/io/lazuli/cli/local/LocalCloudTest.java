@@ -13,6 +13,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,28 @@ class LocalCloudTest {
         String message = assertThrows(CliException.class, () -> new CloudStarter(cloud, launcher.detached(), progress -> {})
                 .start(OptionalInt.of(1), OptionalInt.of(offset), TIMEOUT_MILLIS)).getMessage();
         assertTrue(message.contains("no  $luck\n  at all"), message);
+    }
+
+    @Test
+    void aVariableOfANodesFileIsNeededOnlyToStartThatNode() throws IOException {
+        Path conf = up(2).nodes().getFirst().confFile();
+        Files.writeString(conf, """
+                lazuli.backup.passphrase = ${UNSET_PASSPHRASE}
+                lazuli.admin.token = ${UNSET_PASSPHRASE}
+                lazuli.development.account-key = ${UNSET_PASSPHRASE}
+                """, StandardOpenOption.APPEND);
+        ProcessHandle second = cloud.nodes().getLast().process().orElseThrow();
+        second.destroyForcibly();
+        Processes.awaitEnd(List.of(second), TIMEOUT_MILLIS);
+        assertEquals(List.of("node-2"), ids(up(2).started()));
+        assertEquals(2, stopper().stop(TIMEOUT_MILLIS).stopped().size());
+
+        String message = assertThrows(CliException.class, () -> up(2)).getMessage();
+        assertTrue(message.contains(conf.toString()) && message.contains("UNSET_PASSPHRASE"), message);
+        assertTrue(cloud.nodes().stream().allMatch(node -> node.process().isEmpty()));
+        NodeLauncher launcher = new NodeLauncher(fakeNode(), Map.of("UNSET_PASSPHRASE", "now set"));
+        assertEquals(2, new CloudStarter(cloud, launcher, progress -> {})
+                .start(OptionalInt.empty(), OptionalInt.empty(), TIMEOUT_MILLIS).started().size());
     }
 
     @Test
