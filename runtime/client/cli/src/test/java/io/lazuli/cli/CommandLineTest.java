@@ -189,6 +189,19 @@ class CommandLineTest {
     }
 
     @Test
+    void statusCountsTheCopiesOfTheNodesThatAnswerAndSaysThatAFullNodeStopsNoWrites() {
+        String status = """
+                {"placement":{"tableVersion":2,"copies":3,"roomBytes":%d,"members":[{"state":"active","answered":true},
+                 {"state":"active","answered":true},{"state":"active","answered":%b}]}}""";
+        admin.answers("GET /status", 200, status.formatted(2048, false));
+        assertEquals(0, lazuli("status"));
+        assertTrue(out().contains("Blobs: room for 2.0 KiB more, with 2 copies on the nodes that answer."), out());
+        admin.answers("GET /status", 200, status.formatted(0, true));
+        assertEquals(0, lazuli("status"));
+        assertTrue(out().contains("Blobs: no more fit with 3 copies; writes go on while enough nodes have room."), out());
+    }
+
+    @Test
     void statusNamesTheNodeOfASlowDiskAndTheRoomForBlobs() {
         admin.answers("GET /status", 200, """
                 {"nodes":[{"id":"node-1","state":"up","warnings":["the disk of /data/chunks is slow"]}],

@@ -15,7 +15,7 @@ public final class PlacementApi {
      * @param copies how many each chunk gets
      * @param complete whether all holders answer, have compared their chunks under this table, and have nothing to repair
      * @param storedBytes an estimate of the content, which is one copy of each chunk
-     * @param roomBytes the content that still fits with all its copies
+     * @param roomBytes the content that still fits with all its copies, or with two while only two nodes answer
      * @param repairHeadroomBytes the content that can be added while the loss of the largest node can still be repaired. It is
      *     negative past that point, and null below four nodes or while a node is away
      */

@@ -11,6 +11,7 @@ import io.lazuli.api.storage.PlacementApi.Placement;
 import io.lazuli.cli.diagnosis.Check;
 import io.lazuli.cli.diagnosis.Diagnosis;
 import io.lazuli.cli.diagnosis.Words;
+import io.lazuli.cli.status.PlacementText;
 import io.lazuli.cli.terminal.ByteCount;
 import java.util.List;
 
@@ -39,7 +40,8 @@ final class CopyRules {
             diagnosis.unchecked("", "the holders of chunks are not known yet", Check.COPIES);
             return;
         }
-        diagnosis.checked(Check.DISK_ROOM, "room for " + ByteCount.of(placement.roomBytes()) + " more of blobs");
+        diagnosis.checked(Check.DISK_ROOM, placement.roomBytes() == 0 ? "blobs: " + PlacementText.room(placement)
+                : "room for " + ByteCount.of(placement.roomBytes()) + " more of blobs");
         placement.members().stream().filter(member -> member.answered() && !member.surveyed())
                 .forEach(member -> diagnosis.unchecked(member.node(), "it has not compared its chunks yet", Check.COPIES));
         for (Concern concern : placement.concerns()) {

@@ -22,13 +22,25 @@ public final class PlacementText {
         }
         List<String> lines = new ArrayList<>();
         boolean comparing = placement.members().stream().anyMatch(member -> member.answered() && !member.surveyed());
-        boolean away = placement.members().stream().anyMatch(member -> member.active() && !member.answered());
-        lines.add("Blobs: room for " + ByteCount.of(placement.roomBytes()) + " more, with " + placement.copies()
-                + (placement.copies() == 1 ? " copy" : " copies") + (away ? " on the nodes that answer." : ".")
-                + (comparing ? " The nodes are comparing their chunks." : ""));
+        lines.add("Blobs: " + room(placement) + "." + (comparing ? " The nodes are comparing their chunks." : ""));
         placement.moves().forEach(move -> lines.add(of(move) + "."));
         placement.concerns().forEach(concern -> lines.add("Warning: " + concern.sentence()));
         return Console.plain(String.join("\n", lines));
+    }
+
+    /** The room for further blobs, as a clause. Writes may still work when no more fit with all copies. */
+    public static String room(Placement placement) {
+        List<PlacementApi.Member> active = placement.members().stream().filter(PlacementApi.Member::active).toList();
+        long answering = active.stream().filter(PlacementApi.Member::answered).count();
+        boolean away = answering < active.size();
+        long copies = away && answering > 1 ? Math.min(answering, placement.copies()) : placement.copies();
+        String withCopies = "with " + copies + (copies == 1 ? " copy" : " copies") + (away ? " on the nodes that answer" : "");
+        if (placement.roomBytes() > 0) {
+            return "room for " + ByteCount.of(placement.roomBytes()) + " more, " + withCopies;
+        }
+        // An earlier version reports 0 while a node is away.
+        return away ? "the room is not known while nodes do not answer"
+                : "no more fit " + withCopies + (copies > 2 ? "; writes go on while enough nodes have room" : "");
     }
 
     public static String of(Move move) {

@@ -22,6 +22,11 @@ import java.util.TreeMap;
  */
 public final class CloudCapacity {
 
+    /** Writes go on with so many copies while other nodes are away. */
+    private static final int MIN_WRITTEN_COPIES = 2;
+    /** A larger cloud writes no chunk with fewer than three. */
+    private static final int MAX_NODES_OF_TWO_COPIES = 4;
+
     private final SlotTable table;
     private final Map<NodeId, SlotStatus> statuses;
     private final Map<NodeId, List<DiskStatus>> disks = new HashMap<>();
@@ -81,9 +86,12 @@ public final class CloudCapacity {
         return contentBytes;
     }
 
-    /** Returns the content that still fits with all {@link #copies}. It is 0 while fewer nodes than that answer. */
+    /** Returns the content that still fits with all {@link #copies}, or with one on each node while only two answer. */
     public long roomBytes() {
-        return Math.max(0, layoutOf(active).maxContentBytes(copies()) - contentBytes);
+        long answering = active.stream().filter(statuses::containsKey).count();
+        int copies = answering == MIN_WRITTEN_COPIES && active.size() <= MAX_NODES_OF_TWO_COPIES
+                ? MIN_WRITTEN_COPIES : copies();
+        return Math.max(0, layoutOf(active).maxContentBytes(copies) - contentBytes);
     }
 
     /**

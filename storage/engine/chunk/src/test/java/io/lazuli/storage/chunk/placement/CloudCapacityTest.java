@@ -62,6 +62,17 @@ class CloudCapacityTest {
     }
 
     @Test
+    void twoOfThreeNodesHaveRoomForTheirCopies() {
+        add(A, "a", 9_000, 100);
+        add(B, "b", 1_000, 100);
+        add(C, "c", 5_000, 100);
+        statuses.remove(B);
+        assertEquals(4_900, capacity().roomBytes());
+        statuses.remove(C);
+        assertEquals(0, capacity().roomBytes());
+    }
+
+    @Test
     void theRoomIsWhatThePlannedTableTakes() {
         Random random = new Random(TestSeed.get());
         for (int cloud = 0; cloud < LongForm.choose(15, 1_000); cloud++) {

@@ -19,7 +19,7 @@ public final class PlacementSamples {
             return;
         }
         samples.gauge("lazuli.placement.stored.bytes", "Content: one copy of each chunk", placement.storedBytes());
-        samples.gauge("lazuli.placement.room.bytes", "Content that still fits with all its copies", placement.roomBytes());
+        samples.gauge("lazuli.placement.room.bytes", "Content that still fits on the nodes that answer", placement.roomBytes());
         if (placement.repairHeadroomBytes() != null) {
             samples.gauge("lazuli.placement.repair.headroom.bytes",
                     "Content that can be added while the largest node can still be repaired", placement.repairHeadroomBytes());

@@ -19,13 +19,17 @@ export function placementCard() {
 }
 
 function room({ copies, storedBytes, roomBytes, repairHeadroomBytes, members, concerns }) {
-  const away = members.some(member => member.state === 'active' && !member.answered);
+  const active = members.filter(member => member.state === 'active');
+  const answering = active.filter(member => member.answered).length;
+  const away = answering < active.length;
+  const counted = away && answering > 1 ? Math.min(answering, copies) : copies;
   const tight = roomBytes === 0 || concerns.some(concern => concern.kind === 'repair_room');
   return bar({
-    title: `${formatBytes(roomBytes)} more with ${plural(copies, 'copy', 'copies')}${away ? ' on the nodes that answer' : ''}`,
+    title: `${roomBytes ? formatBytes(roomBytes) : 'No'} more with ${plural(counted, 'copy', 'copies')}`
+      + (away ? ' on the nodes that answer' : ''),
     figures: `${formatBytes(storedBytes)} stored`,
-    label: 'Used room for blobs', value: storedBytes / (storedBytes + roomBytes), tone: tight ? 'warn' : 'info',
-    note: repairHeadroomBytes >= 0
+    label: 'Used room for blobs', value: roomBytes ? storedBytes / (storedBytes + roomBytes) : 1, tone: tight ? 'warn' : 'info',
+    note: !roomBytes && counted > 2 ? 'Writes go on while enough nodes have room.' : repairHeadroomBytes >= 0
       && `With up to ${formatBytes(repairHeadroomBytes)} more, the loss of the largest node can be repaired.`,
   });
 }
