@@ -28,6 +28,7 @@ import io.lazuli.api.RouteTable;
 import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.gateway.GatewayApi;
 import io.lazuli.api.identity.DeviceApi;
+import io.lazuli.api.identity.InvitationApi;
 import io.lazuli.api.identity.UserApi;
 import io.lazuli.api.monitor.VisibleMetrics;
 import io.lazuli.api.openapi.OpenApi;
@@ -310,7 +311,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
 
     private Gate.Demand demandOf(Endpoint<?, ?> endpoint, RoutingContext context) {
         boolean needsNoGrant = endpoint.equals(AccessApi.WHOAMI) || DeviceApi.OF_THE_CALLER.contains(endpoint)
-                || endpoint.equals(AccountApi.BLOB_ADDRESS);
+                || endpoint.equals(AccountApi.BLOB_ADDRESS) || endpoint.equals(InvitationApi.OUTCOME);
         return needsNoGrant ? Gate.Demand.ANY_TOKEN : new Gate.Demand(endpoint.permission(),
                 project -> endpoint.resourceOf(callOf(context, Answers.NO_TIMEOUT), project), endpoint.target().creates(),
                 Optional.ofNullable(OTHER_ROLES.get(endpoint)));

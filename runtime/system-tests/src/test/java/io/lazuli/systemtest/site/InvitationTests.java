@@ -42,7 +42,19 @@ abstract class InvitationTests extends OfficeTests {
         assertFalse(bob.read(site + "/members").contains("new@example.org"));
     }
 
+    @Test
+    void anAddressThatTheCloudHasNotInvitedIsNotListed() {
+        ada.submit(site + "/invitations", "mail", "never@example.org", "right", "READ");
+        invite(ada, "READ");
+        String members = ada.read(site + "/members");
+        assertTrue(members.contains("new@example.org") && !members.contains("never@example.org"), members);
+    }
+
+    /** The inviter comes back as from the cloud's page. */
     private String invite(Visitor inviter, String right) {
-        return inviter.submit(site + "/invitations", "mail", "new@example.org", "right", right).replaceFirst(".*token%3D", "");
+        String token =
+                inviter.submit(site + "/invitations", "mail", "new@example.org", "right", right).replaceFirst(".*token%3D", "");
+        assertEquals(303, inviter.get(site + "/invited?invited=yes&token=" + token).status());
+        return token;
     }
 }

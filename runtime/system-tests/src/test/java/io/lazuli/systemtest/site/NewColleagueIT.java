@@ -137,10 +137,18 @@ class NewColleagueIT {
         fillInvitation("carl@example.org");
         press(adas, "Cancel");
         fillInvitation(CAROL);
+        adas.goBack();
+        adas.reload();
+        assertThat(adas.locator("#invitations")).hasCount(0);
+        fillInvitation("erik@example.org");
+        press(adas, "Send invitation");
+        shows(adas, "Invitation sent");
+        adas.navigate(site + "/members");
+        fillInvitation(CAROL);
         press(adas, "Send invitation");
         shows(adas, "Invitation sent");
         press(adas, "Go back");
-        assertThat(adas.locator("#invitations b")).hasText(new String[] {CAROL});
+        assertThat(adas.locator("#invitations b")).hasText(new String[] {CAROL, "erik@example.org"});
         shows(adas, "Members");
     }
 

@@ -4,6 +4,7 @@ import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.InBody;
 import io.lazuli.api.InPath;
+import io.lazuli.api.InQuery;
 import io.lazuli.api.Name;
 import io.lazuli.api.Named;
 import io.lazuli.api.Omittable;
@@ -29,7 +30,23 @@ public final class InvitationApi {
     public static final Endpoint<UserApi.OfName, Empty> PROMOTE_GUEST = Endpoint.post(
             "/users/{name}/promote", Permission.OWN, UserApi.OfName.class, Empty.class, "Makes a guest a full user");
 
+    public static final Endpoint<Proposed, Outcome> OUTCOME = Endpoint.get(
+            "/proposed-invitation", Permission.READ, Proposed.class, Outcome.class,
+            "Tells a deployment's identity whether an invitation that it has proposed was sent").on(Target.ANY);
+
     private InvitationApi() {}
+
+    /** The parameters that the application has given to {@code /.auth/invite}. */
+    public record Proposed(@InQuery String mail, @InQuery String landing) {
+
+        @Override
+        public String toString() {
+            return "Proposed[" + mail + "]";
+        }
+    }
+
+    /** @param sent whether the caller is a deployment whose project has this invitation, open or accepted */
+    public record Outcome(boolean sent) {}
 
     /**
      * @param enabled whether the sign-in policy allows invitations

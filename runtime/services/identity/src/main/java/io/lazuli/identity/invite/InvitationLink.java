@@ -4,7 +4,10 @@ import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.DirectoryRows;
 import io.lazuli.identity.directory.Draft;
 import io.lazuli.identity.directory.Fact.Invitation;
+import io.lazuli.identity.directory.Randoms;
 import io.lazuli.identity.directory.Secret;
+import io.lazuli.identity.directory.Urls;
+import java.net.URI;
 import java.util.Optional;
 
 /**
@@ -25,6 +28,12 @@ public record InvitationLink(Invitation invitation, String secret, String landin
     InvitationLink storeIn(Draft draft) {
         draft.putSecret(Secret.LINK, draft.put(invitation).id(), secret + " " + landingUrl);
         return this;
+    }
+
+    /** Whether an application has proposed it with this path. The gateway puts that into the only parameter of its login. */
+    boolean landsAt(String path) {
+        return Urls.parse(landingUrl).map(URI::getQuery).map(query -> query.substring(query.indexOf('=') + 1))
+                .filter(proposed -> Randoms.same(proposed, path)).isPresent();
     }
 
     public String token() {

@@ -24,6 +24,7 @@ public record InvitationRoutes(Management management, Invitations invitations) {
     public void addTo(Routes routes) {
         management.serve(routes, InvitationApi.PEOPLE, (request, call) -> people(request.project()));
         management.serve(routes, InvitationApi.INVITE, this::invite);
+        management.serve(routes, InvitationApi.OUTCOME, this::outcome);
         management.serve(routes, InvitationApi.UNINVITE, (request, call) ->
                 invitations.lease().change(draft -> InvitationRules.uninvite(draft, request.project(), request.person())));
         management.serve(routes, InvitationApi.PROMOTE_GUEST, (request, call) -> invitations.lease().change(draft -> {
@@ -42,6 +43,13 @@ public record InvitationRoutes(Management management, Invitations invitations) {
         return invitations.send(new Invitations.Request(key, request.project(), request.invitee(),
                 url.replaceFirst("^(https?://[^/?]+).*", "$1/"), call.caller().principal(),
                 call.caller().signIn().map(Caller.SignIn::principalId).orElse("")));
+    }
+
+    /** Only deployments propose invitations. */
+    private InvitationApi.Outcome outcome(InvitationApi.Proposed proposed, Call call) {
+        String[] caller = call.caller().principal().split("/", 2);
+        return new InvitationApi.Outcome(
+                caller[0].equals("deployment") && invitations.wasSent(caller[1], proposed.mail(), proposed.landing()));
     }
 
     private InvitationApi.People people(String name) {

@@ -130,6 +130,18 @@ public record Invitations(Credentials credentials, Mailer mailer, IssuerAddress 
                 .filter(link -> Randoms.same(link.token(), token.strip()) && counts(directory, link.invitation()));
     }
 
+    /** Whether the deployment's project has an invitation to the address that leads to this path of an application. */
+    boolean wasSent(String deployment, String mail, String landing) {
+        String project = Blocking.await(deployments.find(deployment))
+                .orElseThrow(() -> Resource.deployment(deployment).notFound()).project();
+        Optional<String> address = MailAddresses.inAscii(mail.strip());
+        Directory directory = lease().now().directory();
+        return directory.all(Invitation.class)
+                .filter(found -> found.project().equals(project) && address.equals(Optional.of(found.mail())))
+                .flatMap(found -> InvitationLink.read(directory, lease().rows(), found.id()).stream())
+                .anyMatch(link -> link.landsAt(landing));
+    }
+
     private boolean counts(Directory directory, Invitation invitation) {
         return (invitation.isOpen() ? InvitationRules.stands(directory, invitation, nowMillis())
                 : nowMillis() < invitation.expiresAtMillis()) && project(invitation.project())

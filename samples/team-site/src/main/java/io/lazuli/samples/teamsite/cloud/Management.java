@@ -53,6 +53,8 @@ public final class Management {
 
     record Grants(List<Grant> grants) {}
 
+    record Outcome(boolean sent) {}
+
     /** The API has not answered, or has refused. */
     public static final class Failure extends RuntimeException {
 
@@ -99,6 +101,12 @@ public final class Management {
     /** The first users and groups with this id, or with this text in a name or a mail address. */
     public List<Principal> search(String text) {
         return Json.read(call("GET", "/principals?search=" + encoded(text), ""), Principals.class).usersAndGroups();
+    }
+
+    /** Whether the cloud has sent the invitation that this site has proposed with this path as its landing. */
+    public boolean hasInvited(String mail, String landing) {
+        String query = "?mail=" + encoded(mail) + "&landing=" + encoded(landing);
+        return Json.read(call("GET", "/proposed-invitation" + query, ""), Outcome.class).sent();
     }
 
     /** Whether this deployment has given it. */

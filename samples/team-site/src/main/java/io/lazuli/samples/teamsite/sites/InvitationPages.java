@@ -41,9 +41,8 @@ public final class InvitationPages {
             @RequestParam(defaultValue = "") String name, @RequestParam Right right) {
         return post.once(() -> {
             String address = addressIn(mail);
-            // The token is in a query, because the cloud's request log has the paths.
-            String query = "?token=" + invitations.add(member, address, right);
-            return pageOfCloud(address, name, "/invitation" + query, member.site().url() + "/invited" + query);
+            String token = invitations.add(member, address, right);
+            return pageOfCloud(address, name, Invitations.landingOf(token), member.site().url() + "/invited?token=" + token);
         });
     }
 
@@ -71,9 +70,13 @@ public final class InvitationPages {
     @GetMapping("/sites/{site}/invited")
     @Needs(Right.OWN)
     public ResponseEntity<?> comeBack(Membership member, @RequestParam String token, @RequestParam boolean invited) {
-        if (!invited) {
-            invitations.open(token).ifPresent(open -> invitations.delete(member.site(), open.invitation().id()));
-        }
+        invitations.open(token).map(open -> open.invitation().id()).ifPresent(id -> {
+            if (invited) {
+                invitations.confirm(member.site(), id);
+            } else {
+                invitations.delete(member.site(), id);
+            }
+        });
         return ResponseEntity.status(HttpStatus.SEE_OTHER).header(HttpHeaders.LOCATION, member.site().url() + "/members").build();
     }
 

@@ -37,7 +37,7 @@ public final class MemberPages {
     public String show(Membership member, Model model) {
         model.addAttribute("members", members.of(member.site())).addAttribute("rights", Right.values())
                 .addAttribute("library", libraries.state(member.site()))
-                .addAttribute("invitations", invitations.of(member.site()));
+                .addAttribute("invitations", member.owns() ? invitations.list(member.site()) : List.of());
         return "sites/members";
     }
 
