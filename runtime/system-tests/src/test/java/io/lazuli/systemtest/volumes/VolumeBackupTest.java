@@ -1,5 +1,6 @@
 package io.lazuli.systemtest.volumes;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -49,6 +50,7 @@ class VolumeBackupTest {
     private static final String NODE = "node-1";
     private static final String NAME = "wiki/work/0/data";
     private static final int NOISE_BYTES = 3_000_000;
+    private static final byte[] ATTRIBUTE = {0, '\n', -1};
 
     @TempDir
     private static Path program;
@@ -87,7 +89,10 @@ class VolumeBackupTest {
 
     @Test
     @Order(1)
-    void aSecondBackupSendsOnlyNewPacks() {
+    void aSecondBackupSendsOnlyNewPacks() throws IOException {
+        awaitStarts(1);
+        Files.setAttribute(fileOf("noise"), "user:oc.id", ATTRIBUTE);
+        Files.setAttribute(fileOf("noise"), "user:empty\n=", new byte[0]);
         stopAfterStarts(1);
         assertTrue(backUp() > NOISE_BYTES);
         cloud.command("start", "wiki");
@@ -144,6 +149,15 @@ class VolumeBackupTest {
 
     @Test
     @Order(6)
+    void aRestoredVolumeHasItsExtendedAttributesAndItsFilesCanBeFetched(@TempDir Path fetched) throws IOException {
+        assertArrayEquals(ATTRIBUTE, (byte[]) Files.getAttribute(fileOf("noise"), "user:oc.id"));
+
+        cloud.command("volume", "get", "wiki", "--to", fetched.toString());
+        assertEquals(NOISE_BYTES, Files.size(fetched.resolve("noise")));
+    }
+
+    @Test
+    @Order(7)
     void statusAndMetricsTellOfAVolumeThatIsNearlyFull() throws IOException {
         stopAfterStarts(3);
         assertHas(NAME + " is nearly full", cloud.run("status").text());
@@ -154,7 +168,7 @@ class VolumeBackupTest {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void aRecoveryKeepsWhatIsInNoSnapshot(@TempDir Path other) throws IOException {
         Path starts = fileOf("starts");
         Path old = cloud.data().resolve(NODE);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.backup.TransferJson;
+import io.lazuli.fabric.volume.Snapshot;
 import io.lazuli.fabric.volume.SnapshotRoot;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeHistory;
@@ -11,6 +12,7 @@ import io.lazuli.fabric.volume.VolumeHome;
 import io.lazuli.fabric.volume.VolumeOrder;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.VolumeMount;
+import io.lazuli.volume.snapshot.SnapshotReader;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -19,6 +21,8 @@ final class VolumeItems {
 
     /** Of the packs. */
     private static final int FORMAT = 1;
+    /** A cloud that cannot read extended attributes refuses the item before any pack is sent. */
+    private static final int FORMAT_WITH_ATTRIBUTES = 2;
     private static final String EXPIRES_AT = "expiresAt";
     private static final String REPLACED_PREFIX = "replaced-";
     private static final int REPLACED_ID_CHARS = 8;
@@ -38,6 +42,9 @@ final class VolumeItems {
         }
         volume.newest().ifPresent(last -> json.put(Item.SNAPSHOT_AT, time(last.atMillis())).put("root", last.root().reference())
                 .put("entries", last.root().entries()).put("lengthBytes", last.root().lengthBytes()));
+        if (volume.newest().map(Snapshot::root).filter(SnapshotReader::hasAttributes).isPresent()) {
+            json.put("format", FORMAT_WITH_ATTRIBUTES);
+        }
         return new Item(ItemKind.VOLUME, "", volume.fullName(), json, TransferJson.object(), location);
     }
 
@@ -50,7 +57,11 @@ final class VolumeItems {
     }
 
     static boolean hasKnownFormat(Item item) {
-        return item.properties().path("format").asInt() == FORMAT;
+        return item.properties().path("format").asInt() == FORMAT || hasAttributes(item);
+    }
+
+    static boolean hasAttributes(Item item) {
+        return item.properties().path("format").asInt() == FORMAT_WITH_ATTRIBUTES;
     }
 
     static boolean hasNameOf(Item item, Volume volume) {

@@ -116,6 +116,10 @@ public record VolumeTransfer(ContainerItems containers, VolumeCatalog catalog, P
         if (!VolumeItems.hasKnownFormat(item)) {
             throw new BackupException(Reason.FAILED, "a later version of Lazuli has written it");
         }
+        if (VolumeItems.hasAttributes(item) && !level.hasReached(FormatLevel.ATTRIBUTES)) {
+            throw new BackupException(Reason.FAILED, "its files have extended attributes or ACLs, which need format level "
+                    + FormatLevel.ATTRIBUTES + "; finish the upgrade first");
+        }
         String deployment = VolumeItems.instanceOf(item).deployment();
         String project = VolumeItems.projectOf(item);
         Blocking.await(fabric.tenure(deployment)).project().filter(owner -> !owner.equals(project)).ifPresent(owner -> {

@@ -3,6 +3,7 @@ package io.lazuli.volume.keeper;
 import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.volume.store.VolumePacks;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,4 +20,4 @@ import java.util.function.Supplier;
  * @param periodicSnapshots limits how many run at once
  */
 record KeeperContext(String node, Path directory, VolumeCatalog catalog, VolumePacks packs, Predicate<InstanceSpec> isLiving,
-        Clock clock, Supplier<UUID> ids, Duration snapshotInterval, Semaphore periodicSnapshots) {}
+        Clock clock, Supplier<UUID> ids, Duration snapshotInterval, Semaphore periodicSnapshots, FormatLevel level) {}

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.host.VolumeMount;
 import io.lazuli.host.volume.InstanceVolumes;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.volume.snapshot.TrackedDirectory;
 import io.lazuli.volume.snapshot.VolumeOwners;
@@ -34,13 +35,20 @@ final class LocalVolume {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path top;
+    private final FormatLevel level;
     private final VolumeOwners owners;
     private final Object seeding = new Object();
     /** Null while it is closed. */
     private TrackedDirectory tracked;
 
+    /** For a caller that takes and restores no snapshots. */
     LocalVolume(Path top) {
+        this(top, new FormatLevel());
+    }
+
+    LocalVolume(Path top, FormatLevel level) {
         this.top = top;
+        this.level = level;
         this.owners = new VolumeOwners(idsFile());
     }
 
@@ -103,6 +111,21 @@ final class LocalVolume {
         DurableFiles.createDirectories(top);
         DurableFiles.replace(markerFile(), JSON.writeValueAsString(marker));
         DurableFiles.createDirectories(data());
+        if (marker.state() == Marker.State.SPARE) {
+            requireSnapshotOfAttributes();
+        }
+    }
+
+    /**
+     * A directory that became clean below {@link FormatLevel#ATTRIBUTES} may have attributes that its snapshot lacks. So it
+     * becomes dirty once at that level. An empty file notes that, and its loss only costs another capture.
+     */
+    synchronized void requireSnapshotOfAttributes() throws IOException {
+        Path note = top.resolve("keeps-attributes");
+        if (level.hasReached(FormatLevel.ATTRIBUTES) && !Files.exists(note)) {
+            changeMarker(marker -> marker.state() == Marker.State.CLEAN ? marker.dirty() : marker);
+            Files.createFile(note);
+        }
     }
 
     synchronized void changeMarker(UnaryOperator<Marker> change) throws IOException {
@@ -135,6 +158,9 @@ final class LocalVolume {
     TrackedDirectory tracked() throws IOException {
         if (tracked == null) {
             tracked = TrackedDirectory.open(data(), Files.createDirectories(top.resolve("state")), owners);
+        }
+        if (level.hasReached(FormatLevel.ATTRIBUTES)) {
+            tracked.keepAttributes();
         }
         return tracked;
     }

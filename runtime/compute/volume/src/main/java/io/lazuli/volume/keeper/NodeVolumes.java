@@ -59,7 +59,7 @@ public final class NodeVolumes implements Service {
         VolumeKeepers keepers = node.own(new VolumeKeepers(new KeeperContext(node.place().id().value(),
                 node.place().directory().toAbsolutePath().resolve("volumes"), catalog, countedPacks(node),
                 spec -> isLiving(node, spec), node.clock(), UUID::randomUUID, interval,
-                new Semaphore(MAX_PERIODIC_SNAPSHOTS, true))));
+                new Semaphore(MAX_PERIODIC_SNAPSHOTS, true), node.formatLevel())));
         node.own(catalog.subscribe(keepers::wake)::run);
         node.provide(InstanceVolumes.class, keepers);
         nextSurveyNanos = node.clock().nanos();

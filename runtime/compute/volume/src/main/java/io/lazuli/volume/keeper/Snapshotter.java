@@ -57,6 +57,7 @@ final class Snapshotter {
         long nowNanos = context.clock().nanos();
         List<Volume> open = new ArrayList<>();
         for (Volume volume : records.own()) {
+            records.local(volume).requireSnapshotOfAttributes();
             if (records.local(volume).state() == Marker.State.DIRTY || !volume.history().damage().isEmpty()) {
                 open.add(volume);
             }

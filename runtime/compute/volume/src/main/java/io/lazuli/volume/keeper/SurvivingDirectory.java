@@ -66,7 +66,8 @@ record SurvivingDirectory(Path top, Optional<Marker> marker) {
         }
         List<String> command = new ArrayList<>(source.owners().commandPrefix());
         // Unlike Java, cp keeps hard links, holes, and names that are not UTF-8.
-        command.addAll(List.of("cp", "-a", source.data().toString(), target.toString()));
+        // With -a alone it would succeed although the target has refused extended attributes.
+        command.addAll(List.of("cp", "-a", "--preserve=xattr", source.data().toString(), target.toString()));
         Process copy = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (InputStream output = copy.getInputStream()) {
             String error = new String(output.readNBytes(MAX_ERROR_BYTES), StandardCharsets.UTF_8);

@@ -111,7 +111,7 @@ final class VolumeRecords {
     }
 
     LocalVolume local(Volume volume) {
-        return locals.computeIfAbsent(volume.id(), id -> new LocalVolume(context.directory().resolve(id)));
+        return locals.computeIfAbsent(volume.id(), id -> new LocalVolume(context.directory().resolve(id), context.level()));
     }
 
     void close() {

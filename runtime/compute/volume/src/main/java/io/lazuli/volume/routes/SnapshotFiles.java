@@ -6,6 +6,7 @@ import io.lazuli.api.volume.VolumeApi;
 import io.lazuli.fabric.volume.Snapshot;
 import io.lazuli.fabric.volume.SnapshotRoot;
 import io.lazuli.fabric.volume.Volume;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.volume.snapshot.SnapshotDamagedException;
 import io.lazuli.volume.snapshot.SnapshotReader;
 import io.lazuli.volume.snapshot.TarImport;
@@ -29,6 +30,7 @@ final class SnapshotFiles {
     private static final int MAX_PADDING_BYTES = 1 << 20;
 
     private final VolumePacks packs;
+    private final FormatLevel level;
     private final TransferPlaces downloads = new TransferPlaces(MAX_DOWNLOADS);
     private final TransferPlaces uploads = new TransferPlaces(MAX_UPLOADS);
 
@@ -37,8 +39,9 @@ final class SnapshotFiles {
         T run() throws IOException;
     }
 
-    SnapshotFiles(VolumePacks packs) {
+    SnapshotFiles(VolumePacks packs, FormatLevel level) {
         this.packs = packs;
+        this.level = level;
     }
 
     /** A path as a person gives it, in the form of {@link SnapshotReader}. */
@@ -75,7 +78,7 @@ final class SnapshotFiles {
         Optional<SnapshotRoot> base = upload.replace() ? Optional.empty() : volume.newest().map(Snapshot::root);
         return within(uploads, volume, () -> {
             SnapshotRoot root = TarImport.store(packs.of(volume.id(), tag), base, normalize(upload.path()), tar, maxBytes,
-                    hasOwners(volume));
+                    hasOwners(volume), level);
             // A client may still break off, as when the checksum of gzip is wrong.
             if (tar.readNBytes(MAX_PADDING_BYTES).length == MAX_PADDING_BYTES) {
                 throw ApiException.invalid("the upload goes on after the end of its tar");

@@ -61,6 +61,10 @@ final class DirectoryCapture implements AutoCloseable {
         try {
             if (baseRoot.isPresent()) {
                 Manifest manifest = known.isPresent() ? known.get().manifest() : Manifest.read(store, baseRoot.get());
+                if (manifest.hasAttributes()) {
+                    // The cloud has reached their format level, even if this node has not heard of it yet.
+                    tree.keepAttributes();
+                }
                 Decoder.require(index.local.fetchTrees(store, manifest), "a checksum is wrong");
                 base = known.isPresent() ? known : Optional.of(Binding.bind(tree, baseRoot.get(), manifest, index.local));
             }

@@ -55,6 +55,9 @@ final class Index implements AutoCloseable {
     /** Frees the heap that a tree has taken before it passed a limit. */
     void forgetTree() throws IOException {
         LiveTree empty = new LiveTree(data, tree.owners);
+        if (tree.keepsAttributes()) {
+            empty.keepAttributes();
+        }
         tree.close();
         tree = empty;
         binding = Optional.empty();

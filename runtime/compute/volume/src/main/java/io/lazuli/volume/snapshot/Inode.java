@@ -2,6 +2,7 @@ package io.lazuli.volume.snapshot;
 
 import io.lazuli.volume.snapshot.linux.Modes;
 import io.lazuli.volume.snapshot.linux.Stat;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
@@ -55,6 +56,10 @@ sealed class Inode permits Directory {
     long lengthBytes;
     /** Of a file. Unless it is trusted, it is only what the next reading compares with. */
     Chunk content;
+    /** Once it is in a tree, only {@link #setAttributes} may change them. */
+    ExtendedAttributes attributes = ExtendedAttributes.NONE;
+    /** Whether each change of the attributes since their reading has changed the stamp. */
+    boolean hasTrustedAttributes;
     /** Null for the top, and for what was deleted. */
     Name name;
 
@@ -95,6 +100,16 @@ sealed class Inode permits Directory {
 
     boolean hasSeveralNames() {
         return name != null && name.others != null;
+    }
+
+    /** For the top, or an inode that has a name. */
+    void setAttributes(ExtendedAttributes changed, HeapShare heap) throws IOException {
+        if (!changed.equals(attributes)) {
+            int names = hasSeveralNames() ? name.others.size() + 1 : 1;
+            heap.release(attributes, names);
+            attributes = heap.acquire(changed, names);
+            heap.checkGrowth();
+        }
     }
 
     boolean isKnownToHold(StoredEntry file) {

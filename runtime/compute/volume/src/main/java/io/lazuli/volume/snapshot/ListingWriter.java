@@ -11,11 +11,14 @@ final class ListingWriter {
     private static final int MIN_ITEMS = 8;
     private static final int MEAN_ITEMS = 64;
     private static final int MAX_ITEMS = 256;
+    /** A run ends once its entries have so many bytes of attributes. That keeps it below {@link Chunk#MAX_BYTES}. */
+    private static final int FULL_ATTRIBUTES_BYTES = 64 << 10;
 
     private final Chunk.Sink sink;
     private final int level;
     private final Encoder run = new Encoder();
     private int items;
+    private int attributesBytes;
     private byte[] lastName;
     private ListingWriter above;
 
@@ -31,6 +34,7 @@ final class ListingWriter {
     /** The names must come in order. */
     void add(StoredEntry entry) throws IOException {
         entry.encode(beginItem(entry.name()));
+        attributesBytes += entry.attributes().storedBytes();
     }
 
     Chunk finish() throws IOException {
@@ -42,7 +46,8 @@ final class ListingWriter {
     }
 
     private Encoder beginItem(byte[] name) throws IOException {
-        if (items == MAX_ITEMS || (items >= MIN_ITEMS && Names.hash(level, name) % MEAN_ITEMS == 0)) {
+        if (items == MAX_ITEMS || attributesBytes >= FULL_ATTRIBUTES_BYTES
+                || (items >= MIN_ITEMS && Names.hash(level, name) % MEAN_ITEMS == 0)) {
             endRun();
         }
         items++;
@@ -57,5 +62,6 @@ final class ListingWriter {
         above.beginItem(lastName).bytes(lastName).chunk(sink.write(level, run));
         run.clear();
         items = 0;
+        attributesBytes = 0;
     }
 }

@@ -41,6 +41,9 @@ final class LiveTree implements AutoCloseable {
     private final Deque<Inode> unlinked = new ArrayDeque<>();
     private final Set<Inode> awaitingWrites = new HashSet<>();
     private long measuredBytes = -1;
+    private boolean keepsAttributes;
+    /** Whether the ids in the ACLs were translated with the ranges of images. */
+    private boolean hadImageIds;
 
     LiveTree(Path data, VolumeOwners owners) throws IOException {
         this.owners = owners;
@@ -79,8 +82,32 @@ final class LiveTree implements AutoCloseable {
         return inodes.select(Inode::isUnread);
     }
 
+    boolean keepsAttributes() {
+        return keepsAttributes;
+    }
+
+    /** Until then no inode has attributes, and no scan reads any. */
+    void keepAttributes() {
+        needsWalk |= !keepsAttributes;
+        keepsAttributes = true;
+    }
+
+    void setAttributes(Inode inode, ExtendedAttributes attributes) throws IOException {
+        hasChanged |= !attributes.equals(inode.attributes);
+        inode.setAttributes(attributes, heap);
+    }
+
     void takeEvents() {
         needsWalk |= !watches.drain();
+        if (hadImageIds != owners.hasImageIds()) {
+            // The same ACL has other stored ids now.
+            hadImageIds = !hadImageIds;
+            top.hasTrustedAttributes = false;
+            for (Inode inode : inodes.select(each -> !each.attributes.isEmpty())) {
+                inode.hasTrustedAttributes = false;
+                inode.suspect();
+            }
+        }
     }
 
     /** Makes the next scan examine everything. */
@@ -159,6 +186,7 @@ final class LiveTree implements AutoCloseable {
         inode.mtimeNanos = stat.mtimeNanos();
         inode.ctimeNanos = stat.ctimeNanos();
         inode.trust = Inode.Trust.NONE;
+        inode.hasTrustedAttributes = false;
         inode.isDone = false;
         hasChanged = true;
     }

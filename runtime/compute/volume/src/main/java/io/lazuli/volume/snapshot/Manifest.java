@@ -15,20 +15,29 @@ import java.util.regex.Pattern;
  * The top of a snapshot, and all packs that it needs. It ends the last pack, which it lists without a name.
  *
  * @param creditBytes what compaction was allowed to store again, and has not used
- * @param hasOwners whether an entry belongs to an id of an image
+ * @param hasOwners whether an entry belongs to an id of an image, or has one in an ACL
+ * @param hasAttributes whether an entry has {@link ExtendedAttributes}
  */
-record Manifest(StoredEntry top, Map<Integer, Pack> packs, long creditBytes, boolean hasOwners) {
+record Manifest(StoredEntry top, Map<Integer, Pack> packs, long creditBytes, boolean hasOwners, boolean hasAttributes) {
 
     private static final int VERSION = 1;
     /** It has the same layout. A reader that would drop the owners refuses it. */
     private static final int VERSION_WITH_OWNERS = 2;
+    /** Its entries may have attributes, and the number after the version says whether it has owners. */
+    private static final int VERSION_WITH_ATTRIBUTES = 3;
     private static final Pattern NAME = Pattern.compile("[a-z0-9-]{1,64}");
-    private static final Pattern REFERENCE =
-            Pattern.compile("(" + NAME + "):(\\d{1,9}):(\\d{1,9}):([0-9a-f]{16})([0-9a-f]{16})");
+    /** It ends the reference of a snapshot with attributes, so that a backup knows the format without a read. */
+    private static final String ATTRIBUTES_SUFFIX = ":attributes";
+    private static final Pattern REFERENCE = Pattern.compile(
+            "(" + NAME + "):(\\d{1,9}):(\\d{1,9}):([0-9a-f]{16})([0-9a-f]{16})(?:" + ATTRIBUTES_SUFFIX + ")?");
 
-    static String reference(String pack, Chunk chunk) {
+    static String reference(String pack, Chunk chunk, boolean hasAttributes) {
         return pack + ":" + chunk.offset() + ":" + chunk.lengthBytes() + ":" + HexFormat.of().toHexDigits(chunk.hashHigh())
-                + HexFormat.of().toHexDigits(chunk.hashLow());
+                + HexFormat.of().toHexDigits(chunk.hashLow()) + (hasAttributes ? ATTRIBUTES_SUFFIX : "");
+    }
+
+    static boolean hasAttributes(SnapshotRoot root) {
+        return root.reference().endsWith(ATTRIBUTES_SUFFIX);
     }
 
     static Manifest read(PackStore store, SnapshotRoot root) throws IOException {
@@ -44,9 +53,11 @@ record Manifest(StoredEntry top, Map<Integer, Pack> packs, long creditBytes, boo
     static Manifest decode(byte[] bytes, String ownPack) throws IOException {
         Decoder in = new Decoder(bytes);
         int version = in.integer(Byte.MAX_VALUE);
-        if (version != VERSION && version != VERSION_WITH_OWNERS) {
+        if (version < VERSION || version > VERSION_WITH_ATTRIBUTES) {
             throw new IOException("the snapshot has format " + version + ", which this version of Lazuli cannot read");
         }
+        boolean hasAttributes = version == VERSION_WITH_ATTRIBUTES;
+        boolean hasOwners = hasAttributes ? in.integer(1) == 1 : version == VERSION_WITH_OWNERS;
         StoredEntry top = StoredEntry.decode(in);
         Decoder.require(top.type() == Modes.DIRECTORY && top.name().length == 0, "its top is no directory");
         long creditBytes = in.number(Limits.MAX_LENGTH_BYTES);
@@ -59,11 +70,12 @@ record Manifest(StoredEntry top, Map<Integer, Pack> packs, long creditBytes, boo
             packs.put(number, new Pack(number, name.isEmpty() ? ownPack : name, isTree, in.integer(Pack.MAX_BYTES),
                     in.integer(Pack.MAX_BYTES), isTree ? in.fixed() : 0));
         }
-        return new Manifest(top, packs, creditBytes, version == VERSION_WITH_OWNERS);
+        return new Manifest(top, packs, creditBytes, hasOwners, hasAttributes);
     }
 
     byte[] encode() throws Limits.ExceededException {
-        Encoder out = new Encoder().number(hasOwners ? VERSION_WITH_OWNERS : VERSION);
+        Encoder out = hasAttributes ? new Encoder().number(VERSION_WITH_ATTRIBUTES).number(hasOwners ? 1 : 0)
+                : new Encoder().number(hasOwners ? VERSION_WITH_OWNERS : VERSION);
         top.encode(out);
         out.number(creditBytes);
         for (Pack pack : packs.values()) {

@@ -90,10 +90,11 @@ final class PackWriter implements Chunk.Source, AutoCloseable {
             Decoder.require(packs.containsKey(live.getKey()), "a chunk lies outside its packs");
             needed.put(live.getKey(), packs.get(live.getKey()).withLiveBytes(live.getValue()));
         }
-        byte[] manifest = new Manifest(tree.top(), needed, creditBytes, tree.hasOwners()).encode();
+        byte[] manifest = new Manifest(tree.top(), needed, creditBytes, tree.hasOwners(), tree.hasAttributes()).encode();
         trees.bytes.raw(manifest, 0, manifest.length);
         String name = store.put(trees.bytes.array(), trees.bytes.size());
-        String reference = Manifest.reference(name, Chunk.of(0, manifest, 0, manifest.length).at(0, last.lengthBytes()));
+        String reference = Manifest.reference(name, Chunk.of(0, manifest, 0, manifest.length).at(0, last.lengthBytes()),
+                tree.hasAttributes());
         return new Stored(new SnapshotRoot(reference, tree.entries(), tree.lengthBytes()), Manifest.decode(manifest, name));
     }
 

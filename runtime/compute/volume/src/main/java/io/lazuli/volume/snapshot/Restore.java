@@ -19,18 +19,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Changes a directory into a snapshot: first the names, then the blocks by pack, and last the owners, modes and times. */
+/** Changes a directory into a snapshot: first the names, then the blocks by pack, and last the metadata. */
 final class Restore {
 
     /** @param kept the inode that was there and stays; null if it is new */
     private record LinkGroup(Cursor.Place first, Inode kept) {}
 
-    private record Attributes(Cursor.Place place, int mode, Owner owner, long mtimeNanos) {}
+    /** @param attributes empty if the inode has the right ones */
+    private record Metadata(Cursor.Place place, int mode, Owner owner, long mtimeNanos,
+            Optional<ExtendedAttributes> attributes) {}
 
     private final Chunk.Source source;
     /** Has the block maps of the files that are there. */
     private final Optional<Chunk.Source> known;
     private final BlockFetcher fetcher;
+    private final LiveTree tree;
     private final VolumeOwners owners;
     private final Cursor cursor;
     private final HeapShare heap;
@@ -38,14 +41,15 @@ final class Restore {
     private final Map<Long, LinkGroup> linkGroups = new HashMap<>();
     private final Set<Inode> taken = new HashSet<>();
     /** Each directory comes after what it holds. */
-    private final List<Attributes> attributes = new ArrayList<>();
+    private final List<Metadata> metadata = new ArrayList<>();
 
-    private Restore(Chunk.Source source, Optional<Chunk.Source> known, BlockFetcher fetcher, VolumeOwners owners, Cursor cursor,
+    private Restore(Chunk.Source source, Optional<Chunk.Source> known, BlockFetcher fetcher, LiveTree tree, Cursor cursor,
             HeapShare heap) {
         this.source = source;
         this.known = known;
         this.fetcher = fetcher;
-        this.owners = owners;
+        this.tree = tree;
+        this.owners = tree.owners;
         this.cursor = cursor;
         this.heap = heap;
     }
@@ -55,6 +59,9 @@ final class Restore {
         Manifest manifest = Manifest.read(store, root);
         if (manifest.hasOwners()) {
             index.tree.owners.requireImageIds();
+        }
+        if (manifest.hasAttributes()) {
+            index.tree.keepAttributes();
         }
         Set<String> present = index.binding.stream().flatMap(bound -> bound.manifest().packs().values().stream())
                 .map(Pack::name).collect(Collectors.toSet());
@@ -75,8 +82,8 @@ final class Restore {
         index.local.fetchTrees(store, manifest);
         LiveTree tree = scanOrEmpty(index);
         try (Cursor cursor = new Cursor(tree.owners.paths()); HeapShare heap = new HeapShare()) {
-            new Restore(new PageCache(manifest.packs(), index.local), known, new BlockFetcher(store, manifest), tree.owners,
-                    cursor, heap).apply(tree, manifest.top());
+            new Restore(new PageCache(manifest.packs(), index.local), known, new BlockFetcher(store, manifest), tree, cursor,
+                    heap).apply(manifest.top());
         }
         new Scan(tree, true).refresh();
         Binding binding = Binding.bind(tree, root, manifest, index.local);
@@ -102,12 +109,17 @@ final class Restore {
         return index.tree;
     }
 
-    private void apply(LiveTree tree, StoredEntry top) throws IOException {
+    private void apply(StoredEntry top) throws IOException {
         restoreDirectory(owners.paths(), new Cursor.Place(null, tree.path), top, tree.top, 0);
         fetcher.flush();
-        for (Attributes each : attributes) {
+        for (Metadata each : metadata) {
             Tasks.checkInterrupt();
             Descriptor parent = cursor.parentOf(each.place);
+            if (each.attributes.isPresent()) {
+                try (Descriptor inode = parent.openPath(each.place.name())) {
+                    DiskAttributes.write(inode, each.attributes.get(), owners);
+                }
+            }
             // A change of the owner clears the setuid and setgid bits.
             owners.setOwner(parent, each.place.name(), each.owner);
             if (Modes.type(each.mode) != Modes.LINK) {
@@ -132,20 +144,22 @@ final class Restore {
                 }
                 boolean exists = !left.isEmpty() && Arrays.equals(left.peek().getKey(), entry.name());
                 Inode child = exists ? left.poll().getValue() : null;
-                restore(directory, new Cursor.Place(place, entry.name()), entry, child, depth + 1);
+                restore(directory, new Cursor.Place(place, entry.name()), entry, child, present, depth + 1);
             }
             while (!left.isEmpty()) {
                 Eraser.erase(directory, left.poll().getKey());
             }
             Stat stat = directory.stat();
             if (stat.mode() != stored.mode() || stat.mtimeNanos() != stored.mtimeNanos()
-                    || !owners.ownerOf(stat).equals(stored.owner())) {
-                setAttributesLater(place, stored);
+                    || !owners.ownerOf(stat).equals(stored.owner()) || !hasAttributesOf(stored, present)) {
+                setMetadataLater(place, stored, present);
             }
         }
     }
 
-    private void restore(Descriptor parent, Cursor.Place place, StoredEntry entry, Inode present, int depth) throws IOException {
+    /** @param presentParent null if the parent was just made */
+    private void restore(Descriptor parent, Cursor.Place place, StoredEntry entry, Inode present, Directory presentParent,
+            int depth) throws IOException {
         LinkGroup group = linkGroups.get(entry.linkGroup());
         boolean keeps = present != null && (group == null ? canKeep(parent, entry, present) : present == group.kept);
         if (present == null) {
@@ -163,6 +177,7 @@ final class Restore {
             linkGroups.put(entry.linkGroup(), new LinkGroup(place, keeps ? present : null));
         }
         if (!keeps) {
+            preventInheritance(parent, presentParent);
             create(parent, place, entry);
         }
         if (entry.type() == Modes.DIRECTORY) {
@@ -171,7 +186,16 @@ final class Restore {
             if (keeps && present.isFile() && !present.isKnownToHold(entry)) {
                 patch(parent, place, entry, present);
             }
-            setAttributesLater(place, entry);
+            setMetadataLater(place, entry, keeps ? present : null);
+        }
+    }
+
+    /** A new entry would inherit the default ACL of its directory. So the directory gets its attributes again at the end. */
+    private void preventInheritance(Descriptor directory, Directory present) throws IOException {
+        if (present != null && present.attributes.hasDefaultAcl()) {
+            present.hasTrustedAttributes = false;
+            DiskAttributes.write(directory, ExtendedAttributes.NONE, owners);
+            tree.setAttributes(present, ExtendedAttributes.NONE);
         }
     }
 
@@ -187,7 +211,12 @@ final class Restore {
 
     private boolean isRight(StoredEntry entry, Inode present) {
         return present.mode == modeOf(entry) && present.mtimeNanos == entry.mtimeNanos() && present.owner.equals(entry.owner())
-                && (!present.isFile() || present.isKnownToHold(entry));
+                && hasAttributesOf(entry, present) && (!present.isFile() || present.isKnownToHold(entry));
+    }
+
+    /** @param present null if the inode was just made */
+    private static boolean hasAttributesOf(StoredEntry entry, Inode present) {
+        return entry.attributes().equals(present == null ? ExtendedAttributes.NONE : present.attributes);
     }
 
     private void create(Descriptor parent, Cursor.Place place, StoredEntry entry) throws IOException {
@@ -225,8 +254,13 @@ final class Restore {
         return (position, block) -> fetcher.want(block, file, position);
     }
 
-    private void setAttributesLater(Cursor.Place place, StoredEntry entry) {
-        attributes.add(new Attributes(place, modeOf(entry), entry.owner(), entry.mtimeNanos()));
+    private void setMetadataLater(Cursor.Place place, StoredEntry entry, Inode present) throws IOException {
+        Optional<ExtendedAttributes> attributes = Optional.empty();
+        if (!hasAttributesOf(entry, present)) {
+            attributes = Optional.of(heap.acquire(entry.attributes(), 1));
+            heap.checkGrowth();
+        }
+        metadata.add(new Metadata(place, modeOf(entry), entry.owner(), entry.mtimeNanos(), attributes));
     }
 
     private int modeOf(StoredEntry entry) {

@@ -22,11 +22,13 @@ final class Scan {
 
     private final LiveTree tree;
     private final boolean isExclusive;
+    private final AttributeScan attributes;
 
     /** @param isExclusive whether nobody else runs. Only then it changes modes to get in, and leaves nothing for later */
     Scan(LiveTree tree, boolean isExclusive) {
         this.tree = tree;
         this.isExclusive = isExclusive;
+        this.attributes = new AttributeScan(tree, isExclusive);
     }
 
     /** Takes the events, and walks if they are not enough. */
@@ -67,6 +69,7 @@ final class Scan {
                 enterTop(NO_VISITOR);
                 tree.forgetUnlinked();
             }
+            attributes.finish();
             tree.checkHeap();
         } catch (IOException | RuntimeException e) {
             tree.needsWalk = true;
@@ -80,6 +83,7 @@ final class Scan {
         tree.top.device = stat.device();
         tree.top.number = stat.inode();
         tree.update(tree.top, stat);
+        attributes.refresh(tree.owners.paths(), tree.path, tree.top);
         enter(tree.owners.paths(), tree.path, tree.top, 0, visitor);
     }
 
@@ -138,7 +142,10 @@ final class Scan {
             Inode inode = tree.link(parent, name, stat.get(), target);
             if (inode == null) {
                 postpone(parent, true);
-            } else if (inode instanceof Directory directory) {
+                return;
+            }
+            attributes.refresh(opened, name, inode);
+            if (inode instanceof Directory directory) {
                 enter(opened, name, directory, depth, visitor);
             } else if (inode.isUnread() && !inode.isDone) {
                 visitor.visit(opened, name, inode);

@@ -73,7 +73,12 @@ public final class SnapshotReader {
         }
     }
 
-    /** Whether a file belongs to an id of an image. */
+    /** Whether a file has extended attributes or an ACL, which needs format level 31. It reads nothing. */
+    public static boolean hasAttributes(SnapshotRoot root) {
+        return Manifest.hasAttributes(root);
+    }
+
+    /** Whether a file belongs to an id of an image, or has one in an ACL. */
     public boolean hasOwners() throws IOException {
         load();
         return manifest.hasOwners();

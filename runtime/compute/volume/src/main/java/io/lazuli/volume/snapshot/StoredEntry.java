@@ -10,14 +10,18 @@ import io.lazuli.volume.snapshot.linux.Modes;
  * @param content the block map of a file or the listing of a directory; may be null
  */
 record StoredEntry(byte[] name, int mode, Owner owner, long mtimeNanos, long linkGroup, long lengthBytes, Chunk content,
-        byte[] target) {
+        byte[] target, ExtendedAttributes attributes) {
+
+    /** It is stored above the bits of the mode, so that an entry without attributes has the same bytes in all versions. */
+    private static final int HAS_ATTRIBUTES = 1 << 16;
 
     int type() {
         return Modes.type(mode);
     }
 
     void encode(Encoder out) {
-        out.bytes(name).number(mode).number(owner.user()).number(owner.group()).fixed(mtimeNanos).number(linkGroup);
+        out.bytes(name).number(attributes.isEmpty() ? mode : mode | HAS_ATTRIBUTES).number(owner.user()).number(owner.group())
+                .fixed(mtimeNanos).number(linkGroup);
         if (type() == Modes.FILE) {
             out.number(lengthBytes).chunk(content);
         } else if (type() == Modes.DIRECTORY) {
@@ -25,11 +29,15 @@ record StoredEntry(byte[] name, int mode, Owner owner, long mtimeNanos, long lin
         } else if (type() == Modes.LINK) {
             out.bytes(target);
         }
+        if (!attributes.isEmpty()) {
+            attributes.encode(out);
+        }
     }
 
     static StoredEntry decode(Decoder in) throws SnapshotDamagedException {
         byte[] name = in.bytes(Limits.MAX_NAME_BYTES);
-        int mode = in.integer(Character.MAX_VALUE);
+        int flaggedMode = in.integer(HAS_ATTRIBUTES | Character.MAX_VALUE);
+        int mode = flaggedMode & ~HAS_ATTRIBUTES;
         Decoder.require(Modes.isStorable(mode), "an entry has an unknown type");
         int type = Modes.type(mode);
         Owner owner = Owner.of(in.integer(Owner.MAX_ID), in.integer(Owner.MAX_ID));
@@ -43,6 +51,7 @@ record StoredEntry(byte[] name, int mode, Owner owner, long mtimeNanos, long lin
         };
         byte[] target = type == Modes.LINK ? in.bytes(Limits.MAX_TARGET_BYTES) : Names.NONE;
         Decoder.require(type != Modes.LINK || Names.isValidTarget(target), "a link has no valid target");
-        return new StoredEntry(name, mode, owner, mtimeNanos, linkGroup, lengthBytes, content, target);
+        return new StoredEntry(name, mode, owner, mtimeNanos, linkGroup, lengthBytes, content, target,
+                flaggedMode == mode ? ExtendedAttributes.NONE : ExtendedAttributes.decode(in, type));
     }
 }

@@ -55,6 +55,7 @@ final class TarExport {
 
     private void writeHeader(byte[] path, char type, StoredEntry entry, byte[] target) throws IOException {
         out.write(TarWriter.header(new TarEntry(path, type, entry.mode() & Modes.PERMISSIONS, entry.mtimeNanos(),
-                type == TarEntry.FILE ? entry.lengthBytes() : 0, target, entry.owner().imageUid(), entry.owner().imageGid())));
+                type == TarEntry.FILE ? entry.lengthBytes() : 0, target, entry.owner().imageUid(), entry.owner().imageGid(),
+                type == TarEntry.HARD_LINK ? Map.of() : TarAttributes.recordsOf(entry))));
     }
 }

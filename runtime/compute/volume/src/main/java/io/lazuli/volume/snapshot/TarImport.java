@@ -1,6 +1,7 @@
 package io.lazuli.volume.snapshot;
 
 import io.lazuli.fabric.volume.SnapshotRoot;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.volume.snapshot.linux.Descriptor;
 import io.lazuli.volume.snapshot.linux.Modes;
 import io.lazuli.volume.snapshot.tar.TarEntry;
@@ -20,6 +21,7 @@ public final class TarImport {
 
     private static final int IMPLIED_DIRECTORY_MODE = Modes.DIRECTORY | 0755;
     private static final int LINK_MODE = Modes.LINK | 0777;
+    private static final int ACL_MODE_BITS = 0777;
     private static final int MAX_QUOTED_BYTES = 200;
     private static final int MAX_PATH_BYTES = 64 << 10;
 
@@ -30,40 +32,45 @@ public final class TarImport {
     private final byte[] prefix;
     private final long maxBytes;
     private final boolean keepsOwners;
+    private final FormatLevel level;
     /** They go to root only if the archive also names another owner. Many tools write root for all. */
     private final Set<Inode> entriesOfRoot = new HashSet<>();
     private boolean namesOwners;
     private long readBytes;
 
-    private TarImport(PackWriter packs, HeapShare heap, String path, InputStream tar, long maxBytes, boolean keepsOwners) {
+    private TarImport(PackWriter packs, HeapShare heap, String path, InputStream tar, long maxBytes, boolean keepsOwners,
+            FormatLevel level) {
         this.heap = heap;
         this.maps = new BlockMapWriter(packs, packs.blocks(), packs.trees());
         this.tar = new TarReader(tar);
         this.prefix = Names.unescape(path);
         this.maxBytes = maxBytes;
         this.keepsOwners = keepsOwners;
+        this.level = level;
     }
 
     /**
      * Blocks. The entries are laid over the base, below the path; directories are merged and made where they lack. Nothing else
-     * replaces a directory that has entries.
+     * replaces a directory that has entries. An entry without extended attributes and ACLs keeps those of what it replaces.
      *
      * @param path as {@link SnapshotReader} writes it
      * @param maxBytes of the result's files
      * @param keepsOwners whether the archive's ids are those of an image. An entry without an owner gets that of what it
      *     replaces, or of its directory
+     * @param level of the cloud. Below {@link FormatLevel#ATTRIBUTES} an archive with attributes or ACLs is refused
      * @throws IllegalArgumentException with a line for people, if the stream is no whole tar, leads outside, or passes a limit
      */
     @SuppressWarnings("try")
     public static SnapshotRoot store(PackStore packs, Optional<SnapshotRoot> base, String path, InputStream tar, long maxBytes,
-            boolean keepsOwners) throws IOException {
+            boolean keepsOwners, FormatLevel level) throws IOException {
         Optional<Manifest> manifest = base.isPresent() ? Optional.of(Manifest.read(packs, base.get())) : Optional.empty();
         try (TransferLane.Permit unused = TransferLane.forClient(maxBytes);
                 PackWriter writer = new PackWriter(packs, manifest, Optional.empty(), Tuning.DEFAULT);
                 HeapShare heap = new HeapShare()) {
-            TarImport tree = new TarImport(writer, heap, path, tar, maxBytes, keepsOwners);
+            TarImport tree = new TarImport(writer, heap, path, tar, maxBytes, keepsOwners, level);
             Map<Chunk, Chunk> listings = new HashMap<>();
             if (manifest.isPresent()) {
+                tree.top.setAttributes(manifest.get().top().attributes(), heap);
                 tree.load(TreeWriter.noting(writer, listings), manifest.get().top(), tree.top, 0, new HashMap<>());
             }
             tree.addAll();
@@ -83,6 +90,7 @@ public final class TarImport {
         Listing listing = Listing.of(source, stored, depth);
         for (StoredEntry entry = listing.next(); entry != null; entry = listing.next()) {
             Inode inode = Inode.of(entry.mode(), entry.mtimeNanos(), entry.target());
+            inode.attributes = entry.attributes();
             if (inode instanceof Directory child) {
                 load(source, entry, child, depth + 1, linkGroups);
             } else {
@@ -117,6 +125,7 @@ public final class TarImport {
                 directory.mode = Modes.DIRECTORY | entry.permissions();
                 directory.mtimeNanos = entry.mtimeNanos();
                 setOwner(directory, entry, directory.owner);
+                setAttributes(directory, entry, directory);
                 return;
             }
             require(directory != top && directory.children.isEmpty(), entry.path(), "would replace a directory");
@@ -139,7 +148,32 @@ public final class TarImport {
         }
         if (entry.type() != TarEntry.HARD_LINK) {
             setOwner(inode, entry, former == null ? parent.owner : former.owner);
+            setAttributes(inode, entry, former);
         }
+    }
+
+    /** @param former null if the entry replaces nothing */
+    private void setAttributes(Inode inode, TarEntry entry, Inode former) throws IOException {
+        ExtendedAttributes named = ExtendedAttributes.NONE;
+        if (!entry.attributes().isEmpty()) {
+            ExtendedAttributes.Content content;
+            try {
+                content = TarAttributes.parse(entry, keepsOwners);
+            } catch (IllegalArgumentException e) {
+                throw refusal(entry.path(), e.getMessage());
+            }
+            require(content.fits(inode.type()), entry.path(), "has an extended attribute or ACL that its type cannot have");
+            named = ExtendedAttributes.of(content);
+            require(named.isEmpty() || level.hasReached(FormatLevel.ATTRIBUTES), entry.path(),
+                    "has extended attributes or an ACL, which need format level " + FormatLevel.ATTRIBUTES
+                            + "; finish the upgrade, or make the archive with 'tar --no-xattrs --no-acls'");
+            if (content.accessAcl().hasMask()) {
+                // The ACL decides, as when tar extracts it. The header's group bits need not be the mask.
+                inode.mode = (inode.mode & ~ACL_MODE_BITS) | content.accessAcl().mode();
+            }
+        }
+        boolean keepsFormer = named.isEmpty() && former != null && former.type() == inode.type();
+        inode.setAttributes(keepsFormer ? former.attributes : named, heap);
     }
 
     private void setOwner(Inode inode, TarEntry entry, Owner inherited) {

@@ -48,6 +48,15 @@ public final class TrackedDirectory implements AutoCloseable {
         return new TrackedDirectory(new Index(data.toAbsolutePath(), state, owners, tuning));
     }
 
+    /**
+     * From now on its snapshots have the ACLs and the extended attributes of the namespace {@code user}, also those that it has
+     * had before, and a restore removes those that its snapshot lacks. Only nodes of format level 31 can read such snapshots.
+     * The restore of one has the same effect.
+     */
+    public void keepAttributes() {
+        index.tree.keepAttributes();
+    }
+
     /** Returns when the disk has all that was written to the file system of this path. */
     public static void sync(Path path) throws IOException {
         Index.sync(path);

@@ -12,7 +12,7 @@ final class TreeWriter {
 
     /** @param listings the chunks of all directories, by their unplaced form */
     record Written(StoredEntry top, long entries, long lengthBytes, Map<Integer, Long> liveBytes, Map<Chunk, Chunk> listings,
-            boolean hasOwners) {}
+            boolean hasOwners, boolean hasAttributes) {}
 
     private final PackWriter packs;
     private final Map<Chunk, Chunk> baseListings;
@@ -24,6 +24,7 @@ final class TreeWriter {
     private long entries;
     private long lengthBytes;
     private boolean hasOwners;
+    private boolean hasAttributes;
 
     /** @param packs null for a dry run */
     TreeWriter(PackWriter packs, Map<Chunk, Chunk> baseListings, Set<Integer> compacted, Chunk.Source compactedBlocks) {
@@ -36,7 +37,7 @@ final class TreeWriter {
     /** Whether the tree is what the base holds. */
     static boolean matches(Directory top, Manifest base, Map<Chunk, Chunk> baseListings) throws IOException {
         return top.mode == base.top().mode() && top.mtimeNanos == base.top().mtimeNanos() && top.owner.equals(base.top().owner())
-                && Objects.equals(base.top().content(),
+                && top.attributes.equals(base.top().attributes()) && Objects.equals(base.top().content(),
                         new TreeWriter(null, baseListings, Set.of(), null).write(top).top().content());
     }
 
@@ -50,15 +51,16 @@ final class TreeWriter {
 
     Written write(Directory top) throws IOException {
         StoredEntry entry = write(Names.NONE, top, 0, 0);
-        return new Written(entry, entries, lengthBytes, liveBytes, listings, hasOwners);
+        return new Written(entry, entries, lengthBytes, liveBytes, listings, hasOwners, hasAttributes);
     }
 
     private StoredEntry write(byte[] name, Inode inode, long parentHash, int depth) throws IOException {
         Limits.checkDepth(depth);
-        hasOwners |= !inode.owner.equals(Owner.NODE);
+        hasOwners = hasOwners || !inode.owner.equals(Owner.NODE) || inode.attributes.hasImageIds();
+        hasAttributes |= !inode.attributes.isEmpty();
         if (inode instanceof Directory directory) {
             Chunk listing = writeChildren(directory, Names.hash(parentHash, name), depth);
-            return new StoredEntry(name, inode.mode, inode.owner, inode.mtimeNanos, 0, 0, listing, Names.NONE);
+            return new StoredEntry(name, inode.mode, inode.owner, inode.mtimeNanos, 0, 0, listing, Names.NONE, inode.attributes);
         }
         long linkGroup = inode.hasSeveralNames() ? linkGroups.getOrDefault(inode, 0L) : 0;
         if (linkGroup == 0) {
@@ -72,7 +74,7 @@ final class TreeWriter {
             inode.content = keep(inode.content);
         }
         return new StoredEntry(name, inode.mode, inode.owner, inode.mtimeNanos, linkGroup, inode.lengthBytes, inode.content,
-                inode.target);
+                inode.target, inode.attributes);
     }
 
     private Chunk writeChildren(Directory directory, long pathHash, int depth) throws IOException {

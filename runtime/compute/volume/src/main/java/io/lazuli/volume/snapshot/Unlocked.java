@@ -44,6 +44,8 @@ final class Unlocked implements AutoCloseable {
             held.setMode(inode.mode);
             inode.ctimeNanos = held.stat().ctimeNanos();
             inode.trust = Inode.Trust.NONE;
+            // A pause outlasts the tick of a file's new ctime, but not that of a directory's.
+            inode.hasTrustedAttributes &= inode.isFile();
         }
     }
 }

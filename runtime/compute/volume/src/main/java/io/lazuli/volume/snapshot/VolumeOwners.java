@@ -31,6 +31,10 @@ public final class VolumeOwners {
             return space.hasSubordinateIds() ? Optional.of(new Ids(space.users(), space.groups())) : Optional.empty();
         }
 
+        static Ids withoutImages() {
+            return new Ids(new IdMap(Libc.userId(), List.of()), new IdMap(Libc.groupId(), List.of()));
+        }
+
         /** It is stored. */
         String text() {
             return "user ids " + textOf(users) + " and group ids " + textOf(groups);
@@ -139,17 +143,46 @@ public final class VolumeOwners {
     }
 
     void setOwner(Descriptor parent, byte[] name, Owner owner) throws IOException {
-        Optional<Ids> known = ids;
-        if (known.isEmpty()) {
-            return;
-        }
-        try (Descriptor inode = parent.openPath(name)) {
-            if (usesBroker()) {
-                inode.setOwner(owner.user(), owner.group());
-            } else {
-                inode.setOwner(machineId(known.get().users, owner.user()), machineId(known.get().groups, owner.group()));
+        if (hasImageIds()) {
+            try (Descriptor inode = parent.openPath(name)) {
+                setOwner(inode, owner);
             }
         }
+    }
+
+    void setOwner(Descriptor inode, Owner owner) throws IOException {
+        Optional<Ids> known = ids;
+        if (usesBroker()) {
+            inode.setOwner(owner.user(), owner.group());
+        } else if (known.isPresent()) {
+            inode.setOwner(machineId(known.get().users, owner.user()), machineId(known.get().groups, owner.group()));
+        }
+    }
+
+    boolean hasImageIds() {
+        return ids.isPresent();
+    }
+
+    /** Translates the ids of the machine into those of snapshots. */
+    Acl toStored(Acl acl) {
+        Ids known = ids.orElseGet(Ids::withoutImages);
+        return acl.mapIds(id -> storedAclId(known.users, id), id -> storedAclId(known.groups, id));
+    }
+
+    /** The reverse. For the ids of images it comes after {@link #requireImageIds}. */
+    Acl toMachine(Acl acl) {
+        Ids known = ids.orElseGet(Ids::withoutImages);
+        return acl.mapIds(id -> machineAclId(known.users, id), id -> machineAclId(known.groups, id));
+    }
+
+    private static long storedAclId(IdMap map, long machineId) {
+        int owner = storedId(map, (int) machineId);
+        return owner > 0 || machineId == map.own() ? owner : Acl.FIRST_MACHINE_ID + machineId;
+    }
+
+    private static long machineAclId(IdMap map, long storedId) {
+        return storedId >= Acl.FIRST_MACHINE_ID ? storedId - Acl.FIRST_MACHINE_ID
+                : Integer.toUnsignedLong(machineId(map, (int) storedId));
     }
 
     private static int storedId(IdMap map, int machineId) {

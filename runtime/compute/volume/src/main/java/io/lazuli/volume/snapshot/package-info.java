@@ -12,6 +12,10 @@
  * <li>The {@code Manifest} ends the last tree pack. It has the format's version, the top, and each needed pack with its live
  *     bytes. It lists only packs of its base and packs that were put with it.
  * <li>Each entry has an {@code Owner}. The version is 1 if all are the node's user, and else 2.
+ * <li>The version is 3 if any entry has {@code ExtendedAttributes}, and the root's reference then says so too. Such an entry has
+ *     a flag above its mode, and ends with its access {@code Acl}, its default ACL, and its attributes of the namespace
+ *     {@code user} in the order of their names. An ACL has the ids of owners. The permissions that an access ACL shares with
+ *     the mode are stored only there.
  * </ul>
  * A snapshot also stores the live chunks of sparse and tiny packs again, within a budget ({@code Compaction}).
  *
@@ -26,6 +30,9 @@
  * store through a mapping moves the ctime only if its page is clean. So a mapped file is synced before it is read on ext4, XFS
  * and btrfs. On other file systems it is compared each time.
  *
+ * <p>A change of an attribute moves the ctime. So a scan reads attributes only for a new stamp, and again while that stamp was
+ * less than a second old at the reading ({@code AttributeScan}). They stay in memory, where equal ones share an object.
+ *
  * <h2>One instant</h2>
  *
  * <ol>
@@ -37,6 +44,7 @@
  * What its owner may not read is read in a pause, with a mode that is changed for that moment.
  *
  * <p>If the index belongs to another snapshot than the base, a {@code Binding} matches the two by path and hash. A
- * {@code Restore} compares what the index does not vouch for, and fetches the differing blocks by pack.
+ * {@code Restore} compares what the index does not vouch for, and fetches the differing blocks by pack. It sets attributes,
+ * owners, modes and times last, in that order. A directory has no default ACL while entries are made in it.
  */
 package io.lazuli.volume.snapshot;

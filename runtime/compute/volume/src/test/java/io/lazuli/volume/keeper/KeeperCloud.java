@@ -17,6 +17,7 @@ import io.lazuli.host.VolumeVersion;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.host.volume.InstanceVolumes.Obstacle;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.volume.snapshot.MemoryPacks;
 import io.lazuli.volume.snapshot.PackStore;
@@ -49,12 +50,18 @@ final class KeeperCloud implements Clock, AutoCloseable {
     final MemoryRowStore store = new MemoryRowStore();
     final VolumeCatalog catalog = new StoredVolumes(store, new ChangeHints());
     final PackStore packs = new MemoryPacks();
+    final FormatLevel level;
     boolean storageWorks = true;
     private final Path directory;
     private final List<Node> nodes = new ArrayList<>();
     private final AtomicLong millis = new AtomicLong(1_000_000);
 
     KeeperCloud(Path directory) {
+        this(directory, FormatLevel.UNDERSTOOD.highest());
+    }
+
+    KeeperCloud(Path directory, int level) {
+        this.level = FormatLevel.at(level);
         this.directory = directory;
     }
 
@@ -195,8 +202,8 @@ final class KeeperCloud implements Clock, AutoCloseable {
             users = new VolumeUsers(KeeperCloud.this, () -> { });
             users.assign(assigned);
             keeper = new VolumeKeeper(new KeeperContext(name, directory.resolve(name), catalog, KeeperCloud.this::packs,
-                    spec -> true, KeeperCloud.this, UUID::randomUUID, Duration.ofMinutes(1), new Semaphore(1)), KEY, users,
-                    () -> { });
+                    spec -> true, KeeperCloud.this, UUID::randomUUID, Duration.ofMinutes(1), new Semaphore(1), level), KEY,
+                    users, () -> { });
         }
 
         Path top() {

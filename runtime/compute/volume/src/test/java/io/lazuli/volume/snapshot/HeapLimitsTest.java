@@ -1,12 +1,16 @@
 package io.lazuli.volume.snapshot;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.volume.snapshot.linux.Modes;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +37,43 @@ class HeapLimitsTest {
 
         large.close();
         tree(100_000, 0);
+    }
+
+    @Test
+    void attributesCountAgainstTheHeapOnceIfTheyAreEqualAndUntilTheirLastNameIsGone() throws IOException {
+        Directory parent = new Directory(Modes.DIRECTORY);
+        HeapShare share = new HeapShare(pool);
+        Inode file = new Inode(Modes.FILE, Names.NONE);
+        parent.add(new byte[] {1}, file, share);
+        parent.add(new byte[] {2}, file, share);
+        long plainBytes = pool.totalBytes().get();
+        file.setAttributes(largeAttributes(0), share);
+        assertEquals(60_000, pool.totalBytes().get() - plainBytes, 200);
+        file.setAttributes(largeAttributes(1), share);
+        parent.remove(new byte[] {1}, share);
+        assertEquals(60_000, pool.totalBytes().get(), 500);
+        parent.remove(new byte[] {2}, share);
+        assertEquals(0, pool.totalBytes().get());
+
+        addFiles(5_000, false);
+        assertTrue(assertThrows(Limits.ExceededException.class, () -> addFiles(5_000, true)).getMessage().contains("-Xmx"));
+        assertTrue(assertThrows(Limits.ExceededException.class, () -> addFiles(20_000, false)).getMessage().contains("1024 MiB"));
+    }
+
+    private void addFiles(int count, boolean areDistinct) throws IOException {
+        try (HeapShare share = new HeapShare(pool)) {
+            ExtendedAttributes same = largeAttributes(0);
+            for (int i = 0; i < count; i++) {
+                Inode file = new Inode(Modes.FILE, Names.NONE);
+                file.attributes = areDistinct ? largeAttributes(i) : same;
+                share.add(new byte[40], file);
+            }
+        }
+    }
+
+    private static ExtendedAttributes largeAttributes(int number) throws IOException {
+        return ExtendedAttributes.of(
+                new ExtendedAttributes.Content(Acl.NONE, Acl.NONE, new TreeMap<>(Map.of("user." + number, new byte[60_000]))));
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.fabric.volume.SnapshotRoot;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
+import io.lazuli.volume.snapshot.linux.Libc;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -140,6 +141,19 @@ class RandomChangesTest extends VolumeFixture {
     }
 
     @Test
+    void eachChangeOfOnlyAnAttributeIsFoundStoredAndRestored() throws IOException {
+        changeAtRandom(60);
+        assertRoundTrip();
+        for (int round = 0; round < 2 * ROUNDS; round++) {
+            List<String> before = Trees.describe(data);
+            TestAttributes.changeAtRandom(round % 8 == 0 ? data : Trees.pick(Trees.all(data), random), random, 33, 70_000);
+            assertTrue(tracked.mayHaveChanged(writers) || before.equals(Trees.describe(data)));
+            assertRoundTrip();
+            collectGarbage();
+        }
+    }
+
+    @Test
     void smallAdditionsLeaveFewPacks() throws IOException {
         for (int snapshot = 0; snapshot < 100; snapshot++) {
             writeFile("file" + snapshot, 1000);
@@ -158,5 +172,6 @@ class RandomChangesTest extends VolumeFixture {
         for (int change = random.nextInt(25); change > 0; change--) {
             Trees.changeAtRandom(data, random, false);
         }
+        TestAttributes.changeAtRandom(Trees.pick(Trees.all(data), random), random, Libc.userId(), 33, 4_000_000_000L);
     }
 }

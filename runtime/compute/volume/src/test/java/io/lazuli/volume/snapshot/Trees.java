@@ -45,7 +45,8 @@ final class Trees {
             };
             // The hash code of a path covers its bytes, which its text may lose.
             lines.add(List.of(top.relativize(path), top.relativize(path).hashCode(), Integer.toOctalString(mode), content,
-                    stat.get("lastModifiedTime"), firstNames.computeIfAbsent(stat.get("ino"), first -> lines.size())).toString());
+                    stat.get("lastModifiedTime"), firstNames.computeIfAbsent(stat.get("ino"), first -> lines.size()),
+                    TestAttributes.describe(path)).toString());
         }
         return lines;
     }
@@ -70,7 +71,7 @@ final class Trees {
         boolean isFree = !all.contains(other);
         boolean isFile = Files.isRegularFile(any, LinkOption.NOFOLLOW_LINKS);
         int length = LENGTHS[random.nextInt(LENGTHS.length)];
-        int choice = random.nextInt(20);
+        int choice = random.nextInt(24);
         if (choice < 3 && isFree) {
             Files.write(other, bytes(random, length));
         } else if (choice < 5 && isFree && other.getNameCount() < top.getNameCount() + 5) {
@@ -93,6 +94,8 @@ final class Trees {
             try (FileChannel file = FileChannel.open(any, StandardOpenOption.WRITE)) {
                 file.truncate(length);
             }
+        } else if (choice >= 20) {
+            TestAttributes.changeAtRandom(any, random);
         } else if (isFile) {
             FileTime mtime = Files.getLastModifiedTime(any);
             write(any, random.nextInt(1 << random.nextInt(19)), choice == 15 ? new byte[length] : bytes(random, length));

@@ -58,6 +58,8 @@ abstract class VolumeFixture {
         tracked = TrackedDirectory.open(data, state, new VolumeOwners(temp.resolve("ids")), SMALL);
         trackedCopy = TrackedDirectory.open(copy, Files.createDirectory(temp.resolve("copy-state")),
                 new VolumeOwners(temp.resolve("copy-ids")), SMALL);
+        tracked.keepAttributes();
+        trackedCopy.keepAttributes();
     }
 
     @AfterEach
@@ -69,6 +71,12 @@ abstract class VolumeFixture {
     }
 
     void reopen(Tuning tuning) throws IOException {
+        reopenWithoutAttributes(tuning);
+        tracked.keepAttributes();
+    }
+
+    /** As below their format level. */
+    void reopenWithoutAttributes(Tuning tuning) throws IOException {
         tracked.close();
         tracked = TrackedDirectory.open(data, state, new VolumeOwners(temp.resolve("ids")), tuning);
     }

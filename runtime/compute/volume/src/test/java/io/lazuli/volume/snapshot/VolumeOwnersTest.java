@@ -32,8 +32,25 @@ class VolumeOwnersTest {
             ln -s table base/1/link; mkfifo base/pipe; echo run > tool; chown -hR 1000:1000 .; chown -h 65536:65534 base/1/link
             chown 1:51 shared; chmod 3770 shared; chmod 6750 tool; chmod 0 closed/file closed; echo own > of-node
             """;
-    private static final String DESCRIBE =
-            "{ find . -printf '%p %U:%G %M %n %T@ %l\\n'; find . -type f -exec cksum {} +; } | sort";
+    /** Its ACL names the node's user and two ids of the image. */
+    private static final String ATTRIBUTES = """
+            /usr/bin/python3 -Ic '
+            import os, struct
+            acl = struct.pack("<I" + "HHi" * 7, 2, 1, 7, -1, 2, 4, 0, 2, 6, 34, 4, 0, -1, 8, 1, 65536, 16, 0, -1, 32, 0, -1)
+            for path in (".", "base/1", "twin", "closed", "closed/file", "tool"):
+                mode = os.stat(path).st_mode
+                os.setxattr(path, "user.oc.id", path.encode() * 200)
+                os.setxattr(path, "system.posix_acl_access", acl)
+                os.chmod(path, mode)
+            os.setxattr("base/1", "system.posix_acl_default", acl)'
+            """;
+    private static final String DESCRIBE = """
+            { find . -printf '%p %U:%G %M %n %T@ %l\\n'; find . -type f -exec cksum {} +; find . -exec /usr/bin/python3 -ISc '
+            import os, sys
+            for path in sys.argv[1:]:
+                for name in os.listxattr(path, follow_symlinks=False):
+                    print(path, name, os.getxattr(path, name).hex())' {} +; } | sort
+            """;
     private static final String MAPPER = """
             exec setpriv --reuid 1000 --regid 1000 --clear-groups python3 -Ic '
             import mmap, os
@@ -60,6 +77,36 @@ class VolumeOwnersTest {
     @Test
     void changesOfPrivateFilesAreFoundAndADeadBrokerCostsOnlyOneSnapshot() throws Exception {
         NodeWithIds.FIRST.run(shared, getClass(), "change");
+    }
+
+    @Test
+    void aNodeWithoutABrokerKeepsTheAttributesOfWhatItMayNotReadOrWrite() throws Exception {
+        NodeWithIds.WITHOUT_RANGE.run(shared, getClass(), "unlock");
+    }
+
+    static void unlock(Path shared) throws IOException {
+        VolumeFixture volume = empty(shared);
+        List<String> paths = List.of("closed/file", "closed", "fixed", "");
+        volume.writeFile("closed/file", 10);
+        volume.writeFile("fixed", 10);
+        for (int round = 0; round < 2; round++) {
+            for (String path : paths) {
+                TestAttributes.set(volume.data.resolve(path), "user.a", Trees.bytes(volume.random, 8));
+                TestAttributes.set(volume.data.resolve(path), Acl.ACCESS_ATTRIBUTE, TestAttributes.acl(volume.random, 33));
+                Trees.setMode(volume.data.resolve(path), path.equals("fixed") ? 0400 : 0);
+            }
+            volume.trackedCopy.restore(volume.packs, volume.capture());
+            volume.tracked.distrustEvents();
+            assertFalse(volume.tracked.mayHaveChanged(volume.writers));
+            assertFalse(volume.trackedCopy.mayHaveChanged(volume.writers));
+            assertEquals(volume.base.get(), volume.capture(volume.trackedCopy));
+            for (Path top : round == 0 ? List.of(volume.data) : List.of(volume.data, volume.copy)) {
+                for (String path : paths.reversed()) {
+                    Trees.setMode(top.resolve(path), 0700);
+                }
+            }
+        }
+        Trees.assertSame(Trees.describe(volume.data), volume.copy);
     }
 
     static void store(Path shared) throws IOException {
@@ -92,7 +139,10 @@ class VolumeOwnersTest {
         assertRoundTrip(volume);
         for (String change : List.of("chown 5 twin", "chgrp 6 .", "chown -h 7 base/1/link", "chown 8 tool; chmod 4700 tool",
                 "echo more >> tool", "cp -a base/1 base/2; ln base/2/table base/2/twin", "mv base/2 shared; rm base/pipe",
-                "mkfifo base/1/pipe; ln -s a base/1/b", "chown -hR 0:0 .", "chown -hR 1000:1000 .")) {
+                "mkfifo base/1/pipe; ln -s a base/1/b", "cp --attributes-only --preserve=xattr twin tool",
+                "find . ! -type l -exec /usr/bin/python3 -ISc 'import os, sys; [os.removexattr(path, name) for path in"
+                        + " sys.argv[1:] for name in os.listxattr(path) if \"_acl_\" in name]' {} +",
+                "chown -hR 0:0 .", "chown -hR 1000:1000 .")) {
             assertFalse(volume.tracked.mayHaveChanged(volume.writers), change);
             shell(volume.data, change);
             assertTrue(volume.tracked.mayHaveChanged(volume.writers), change);
@@ -160,7 +210,7 @@ class VolumeOwnersTest {
         VolumeFixture volume = empty(shared);
         new VolumeOwners(volume.temp.resolve("ids")).allowImageIds();
         volume.reopen(VolumeFixture.SMALL);
-        shell(volume.data, "chmod 700 .; " + TREE);
+        shell(volume.data, "chmod 700 .; " + TREE + ATTRIBUTES);
         return volume;
     }
 }

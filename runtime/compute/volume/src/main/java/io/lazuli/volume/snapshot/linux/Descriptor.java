@@ -20,6 +20,13 @@ public final class Descriptor implements AutoCloseable {
     /** The directory in which {@link #nameOf} is a name. It is never closed. */
     public static final Descriptor PATHS = paths(Optional::empty);
 
+    /** The beginning of the names of the extended attributes that belong to programs. */
+    public static final String USER_NAMESPACE = "user.";
+    /** The kernel's limit for the value of an extended attribute, and for the list of an inode's attribute names. */
+    public static final int MAX_ATTRIBUTE_VALUE_BYTES = 64 << 10;
+
+    /** The kernel allocates as much as a call offers, so the small sizes are tried first. */
+    private static final List<Integer> ATTRIBUTE_BUFFER_BYTES = List.of(512, 4096, MAX_ATTRIBUTE_VALUE_BYTES);
     private static final int BUFFER_BYTES = 128 << 10;
     private static final int PATH_MAX = 4096;
     private static final int SEEK_DATA = 3;
@@ -79,9 +86,13 @@ public final class Descriptor implements AutoCloseable {
     }
 
     private int run(String action, FileCall call) throws IOException {
+        return check(runWithBroker(call), action, call);
+    }
+
+    private int runWithBroker(FileCall call) throws IOException {
         int result = call.run();
         Optional<FileBroker> stronger = result == -Libc.EACCES || result == -Libc.EPERM ? broker.get() : Optional.empty();
-        return check(stronger.isPresent() ? stronger.get().run(call) : result, action, call);
+        return stronger.isPresent() ? stronger.get().run(call) : result;
     }
 
     private int check(int result, String action, FileCall call) throws SystemCallException {
@@ -263,6 +274,72 @@ public final class Descriptor implements AutoCloseable {
         FileCall call = new FileCall(Kind.CHOWN, number, FileCall.NO_NAME, both);
         Optional<FileBroker> stronger = broker.get();
         check(stronger.isPresent() ? stronger.get().run(call) : call.run(), "set the owner of", call);
+    }
+
+    /**
+     * The names of this inode's extended attributes, in which each character stands for one byte. It needs no permission.
+     *
+     * @return empty if they are longer than the kernel can list
+     */
+    public Optional<List<String>> listAttributes() throws IOException {
+        return listAttributes(Libc.procPath(number), true, ownName);
+    }
+
+    /** The same for a name in this directory, without opening it. It is also empty if only the broker can get there. */
+    public Optional<List<String>> tryListAttributes(byte[] name) throws IOException {
+        return listAttributes(Libc.procPath(number, name), false, name);
+    }
+
+    private static Optional<List<String>> listAttributes(byte[] path, boolean isOpen, byte[] name) throws IOException {
+        Memory buffer = BUFFER.get();
+        for (int size : ATTRIBUTE_BUFFER_BYTES) {
+            long length = isOpen ? Libc.listxattr(path, buffer, size) : Libc.llistxattr(path, buffer, size);
+            int errno = length < 0 ? Native.getLastError() : 0;
+            if (length == 0 || errno == Libc.EOPNOTSUPP) {
+                return Optional.of(List.of());
+            } else if (length > 0) {
+                String names = new String(buffer.getByteArray(0, (int) length), StandardCharsets.ISO_8859_1);
+                return Optional.of(List.of(names.split("\0")));
+            } else if (errno == Libc.EACCES && !isOpen) {
+                break;
+            } else if (errno != Libc.ERANGE && errno != Libc.E2BIG) {
+                throw new SystemCallException(errno, "list the extended attributes of", name);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Empty if it has none of this name. The broker reads only the namespace user, as it would see other ids in an ACL. */
+    public Optional<byte[]> readAttribute(String name) throws IOException {
+        int result = -Libc.ERANGE;
+        for (int i = 0; i < ATTRIBUTE_BUFFER_BYTES.size() && result == -Libc.ERANGE; i++) {
+            byte[] value = new byte[ATTRIBUTE_BUFFER_BYTES.get(i)];
+            FileCall call = new FileCall(Kind.GETXATTR, number, bytesOf(name), Libc.AT_FDCWD, value, 0);
+            result = name.startsWith(USER_NAMESPACE) ? runWithBroker(call) : call.run();
+            if (result >= 0) {
+                return Optional.of(Arrays.copyOf(value, result));
+            }
+        }
+        if (result != -Libc.ENODATA) {
+            throw new SystemCallException(-result, "read an extended attribute of", ownName);
+        }
+        return Optional.empty();
+    }
+
+    /** The inode must belong to this process, and be writable. */
+    public void writeAttribute(String name, byte[] value) throws IOException {
+        Libc.check(Libc.setxattr(Libc.procPath(number), Libc.terminated(bytesOf(name)), value, value.length, 0),
+                "set an extended attribute", ownName);
+    }
+
+    /** The inode must belong to this process, and be writable. */
+    public void removeAttribute(String name) throws IOException {
+        Libc.check(Libc.removexattr(Libc.procPath(number), Libc.terminated(bytesOf(name))), "remove an extended attribute of",
+                ownName);
+    }
+
+    private static byte[] bytesOf(String attribute) {
+        return attribute.getBytes(StandardCharsets.ISO_8859_1);
     }
 
     int watch(int inotify, int mask) throws IOException {

@@ -8,7 +8,6 @@ import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,8 +48,7 @@ public final class FileBroker {
             } finally {
                 Libc.close(pair[1]);
             }
-            Packet answer = Packet.receive(pair[0]);
-            return answer.descriptors().length > 0 ? answer.descriptors()[0] : ByteBuffer.wrap(answer.bytes()).getInt();
+            return call.takeAnswer(Packet.receive(pair[0]));
         } catch (IOException e) {
             stop(asked);
             throw new IOException("the process that opens the files of images has failed: " + e.getMessage(), e);

@@ -30,9 +30,7 @@ public final class FileBrokerMain {
             while (true) {
                 Packet request = Packet.receive(socket);
                 FileCall call = FileCall.of(request);
-                int result = call.run();
-                byte[] bytes = ByteBuffer.allocate(Integer.BYTES).putInt(result).array();
-                Packet answer = call.kind() == FileCall.Kind.OPEN && result >= 0 ? new Packet(bytes, result) : new Packet(bytes);
+                Packet answer = call.toAnswer(call.run());
                 answer.send(request.descriptors()[0]);
                 answer.closeDescriptors();
                 request.closeDescriptors();

@@ -7,11 +7,12 @@ import java.util.stream.IntStream;
 /**
  * A system call that checks permissions. It is a value, so that a {@link FileBroker} can repeat it with more rights.
  *
+ * @param otherName for {@link Kind#GETXATTR} the buffer that the call fills
  * @param number the flags, the mode, the time or the two ids
  */
 record FileCall(Kind kind, int descriptor, byte[] name, int otherDescriptor, byte[] otherName, long number) {
 
-    enum Kind { OPEN, MKDIR, MKFIFO, SYMLINK, LINK, RENAME, UNLINK, CHMOD, CHOWN, UTIME, WATCH }
+    enum Kind { OPEN, MKDIR, MKFIFO, SYMLINK, LINK, RENAME, UNLINK, CHMOD, CHOWN, UTIME, WATCH, GETXATTR }
 
     static final byte[] NO_NAME = {};
 
@@ -37,6 +38,7 @@ record FileCall(Kind kind, int descriptor, byte[] name, int otherDescriptor, byt
             case CHOWN -> Libc.fchownat(descriptor, path, (int) (number >>> Integer.SIZE), (int) number, Libc.AT_EMPTY_PATH);
             case UTIME -> Libc.utimensat(descriptor, path, times(), Libc.AT_SYMLINK_NOFOLLOW);
             case WATCH -> Libc.inotify_add_watch(otherDescriptor, Libc.procPath(descriptor), (int) number);
+            case GETXATTR -> (int) Libc.getxattr(Libc.procPath(descriptor), path, otherName, otherName.length);
         };
         return result < 0 ? -Native.getLastError() : result;
     }
@@ -44,6 +46,21 @@ record FileCall(Kind kind, int descriptor, byte[] name, int otherDescriptor, byt
     private long[] times() {
         return new long[] {0, UTIME_OMIT, Math.floorDiv(number, FileClock.SECOND_NANOS),
             Math.floorMod(number, FileClock.SECOND_NANOS)};
+    }
+
+    /** The result, followed by what the call has read. */
+    Packet toAnswer(int result) {
+        int readBytes = kind == Kind.GETXATTR ? Math.max(0, result) : 0;
+        byte[] bytes = ByteBuffer.allocate(Integer.BYTES + readBytes).putInt(result).put(otherName, 0, readBytes).array();
+        return kind == Kind.OPEN && result >= 0 ? new Packet(bytes, result) : new Packet(bytes);
+    }
+
+    /** Returns the result, and fills the buffer, as {@link #run} would have. */
+    int takeAnswer(Packet answer) {
+        ByteBuffer in = ByteBuffer.wrap(answer.bytes());
+        int result = in.getInt();
+        in.get(otherName, 0, in.remaining());
+        return answer.descriptors().length > 0 ? answer.descriptors()[0] : result;
     }
 
     /** The socket for the answer is the first descriptor. */

@@ -30,11 +30,14 @@ public final class Libc {
     static final int ESRCH = 3;
     static final int EINTR = 4;
     static final int ENXIO = 6;
+    static final int E2BIG = 7;
     static final int EAGAIN = 11;
     static final int EACCES = 13;
     static final int ENOTDIR = 20;
     static final int EINVAL = 22;
+    static final int ERANGE = 34;
     static final int ELOOP = 40;
+    static final int ENODATA = 61;
     static final int EOPNOTSUPP = 95;
     // Older C libraries have no functions for these two.
     static final long SYS_STATX = Platform.isARM() ? 291 : 332;
@@ -66,6 +69,16 @@ public final class Libc {
         return geteuid() == 0;
     }
 
+    /** The effective user id of this process. */
+    public static long userId() {
+        return Integer.toUnsignedLong(geteuid());
+    }
+
+    /** The effective group id of this process. */
+    public static long groupId() {
+        return Integer.toUnsignedLong(getegid());
+    }
+
     static byte[] terminated(byte[] name) {
         return Arrays.copyOf(name, name.length + 1);
     }
@@ -73,6 +86,18 @@ public final class Libc {
     /** It leads to this very inode, even if that is a link. */
     static byte[] procPath(int descriptor) {
         return ("/proc/self/fd/" + descriptor + "\0").getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** It leads to a name in a directory, which must be searchable. */
+    static byte[] procPath(int directory, byte[] name) {
+        if (directory == AT_FDCWD) {
+            return terminated(name);
+        }
+        byte[] prefix = procPath(directory);
+        byte[] path = Arrays.copyOf(prefix, prefix.length + name.length + 1);
+        path[prefix.length - 1] = '/';
+        System.arraycopy(name, 0, path, prefix.length, name.length);
+        return path;
     }
 
     static byte[] untilZero(byte[] bytes, int offset, int limit) {
@@ -138,6 +163,16 @@ public final class Libc {
 
     static native int utimensat(int directory, byte[] name, long[] times, int flags);
 
+    static native long listxattr(byte[] path, Pointer names, long length);
+
+    static native long llistxattr(byte[] path, Pointer names, long length);
+
+    static native long getxattr(byte[] path, byte[] name, byte[] value, long length);
+
+    static native int setxattr(byte[] path, byte[] name, byte[] value, long length, int flags);
+
+    static native int removexattr(byte[] path, byte[] name);
+
     static native int inotify_init1(int flags);
 
     static native int inotify_add_watch(int descriptor, byte[] path, int mask);
@@ -155,6 +190,8 @@ public final class Libc {
     static native int clock_gettime(int clock, long[] time);
 
     static native int geteuid();
+
+    static native int getegid();
 
     static native String strerror(int errno);
 }

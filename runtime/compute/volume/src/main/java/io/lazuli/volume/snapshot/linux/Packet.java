@@ -23,8 +23,8 @@ record Packet(byte[] bytes, int... descriptors) {
     private static final int MSG_CMSG_CLOEXEC = 0x40000000;
     /** MSG_TRUNC and MSG_CTRUNC. */
     private static final int TRUNCATED = 0x28;
-    /** Enough for two paths. */
-    private static final int MAX_BYTES = 9 << 10;
+    /** Enough for two paths, or for the name and the value of an attribute. */
+    private static final int MAX_BYTES = 65 << 10;
 
     // One buffer has the msghdr, its iovec, its cmsghdr and the bytes.
     private static final int CONTROL_LENGTH_OFFSET = 40;

@@ -16,6 +16,11 @@ public final class SystemCallException extends FileSystemException {
         this.errno = errno;
     }
 
+    /** What the C library calls the error. */
+    public String errorText() {
+        return Libc.strerror(errno);
+    }
+
     /** The name is gone, or is of another type now. */
     public boolean isGone() {
         return errno == Libc.ENOENT || errno == Libc.ENOTDIR || errno == Libc.ELOOP || errno == Libc.ENXIO || errno == Libc.ESRCH;

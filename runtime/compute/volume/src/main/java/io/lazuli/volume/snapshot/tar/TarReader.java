@@ -22,6 +22,11 @@ public final class TarReader {
     private static final int MAX_EXTENSION_BYTES = 1 << 20;
     private static final int MAX_EXTENSIONS = 16;
     private static final Set<String> KEYS = Set.of("path", "linkpath", "size", "mtime", "uid", "gid");
+    private static final Pattern ATTRIBUTE_KEY = Pattern.compile(
+            "SCHILY\\.(xattr\\.user\\..*|(xattr\\.system\\.posix_acl_|acl\\.)(access|default))", Pattern.DOTALL);
+    /** Of one entry. They bound the heap; a volume has lower limits. */
+    private static final int MAX_RECORDS = 2000;
+    private static final int MAX_ATTRIBUTES_BYTES = 1 << 20;
     private static final Pattern RECORD_START = Pattern.compile("(\\d{1,7}) ([^=]+)=");
     private static final Pattern SIZE = Pattern.compile("\\d{1,18}");
     private static final Pattern TIME = Pattern.compile("-?\\d{1,19}(\\.\\d{0,30})?");
@@ -85,7 +90,14 @@ public final class TarReader {
         return new TarEntry(path.getBytes(StandardCharsets.ISO_8859_1), type, (int) Field.MODE.number(header) & 07777, mtimeNanos,
                 lengthBytes, extended.getOrDefault("linkpath", Field.LINK_NAME.text(header))
                         .getBytes(StandardCharsets.ISO_8859_1),
-                idOf(header, Field.UID, extended.get("uid")), idOf(header, Field.GID, extended.get("gid")));
+                idOf(header, Field.UID, extended.get("uid")), idOf(header, Field.GID, extended.get("gid")),
+                attributesIn(extended));
+    }
+
+    private static Map<String, String> attributesIn(Map<String, String> records) {
+        Map<String, String> attributes = new HashMap<>(records);
+        attributes.keySet().removeAll(KEYS);
+        return attributes;
     }
 
     private static long idOf(byte[] header, Field field, String extended) {
@@ -108,6 +120,9 @@ public final class TarReader {
         if (global.containsKey("path") || global.containsKey("linkpath")) {
             throw new IllegalArgumentException("the tar archive has a global header with a path");
         }
+        if (!attributesIn(global).isEmpty()) {
+            throw new IllegalArgumentException("the tar archive has a global header with extended attributes or ACLs");
+        }
     }
 
     private static void parseRecords(String text, Map<String, String> values) {
@@ -119,9 +134,18 @@ public final class TarReader {
             if (start.group(2).startsWith("GNU.sparse.")) {
                 throw new IllegalArgumentException(SPARSE);
             }
-            if (KEYS.contains(start.group(2))) {
+            if (KEYS.contains(start.group(2)) || ATTRIBUTE_KEY.matcher(start.group(2)).matches()) {
                 values.put(start.group(2), text.substring(start.end(), at - 1));
+                requireFewAttributes(values.size() <= MAX_RECORDS);
             }
+        }
+        requireFewAttributes(attributesIn(values).entrySet().stream()
+                .mapToInt(each -> each.getKey().length() + each.getValue().length()).sum() <= MAX_ATTRIBUTES_BYTES);
+    }
+
+    private static void requireFewAttributes(boolean condition) {
+        if (!condition) {
+            throw new IllegalArgumentException("an entry of the tar archive has more extended attributes than a volume can hold");
         }
     }
 

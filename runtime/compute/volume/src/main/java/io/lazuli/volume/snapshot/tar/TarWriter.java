@@ -29,6 +29,7 @@ public final class TarWriter {
         if (!Field.MTIME.put(header, entry.mtimeNanos() / SECOND_NANOS) || entry.mtimeNanos() % SECOND_NANOS != 0) {
             addRecord(pax, "mtime", ascii(BigDecimal.valueOf(entry.mtimeNanos(), 9).toPlainString()));
         }
+        entry.attributes().forEach((key, value) -> addRecord(pax, key, value.getBytes(StandardCharsets.ISO_8859_1)));
         Field.MODE.put(header, entry.permissions());
         Field.UID.put(header, entry.uid());
         Field.GID.put(header, entry.gid());
@@ -56,7 +57,7 @@ public final class TarWriter {
     private static void addRecord(ByteArrayOutputStream pax, String key, byte[] value) {
         int rest = key.length() + value.length + " =\n".length();
         int length = rest + Integer.toString(rest + Integer.toString(rest).length()).length();
-        pax.writeBytes(ascii(length + " " + key + "="));
+        pax.writeBytes((length + " " + key + "=").getBytes(StandardCharsets.ISO_8859_1));
         pax.writeBytes(value);
         pax.write('\n');
     }
