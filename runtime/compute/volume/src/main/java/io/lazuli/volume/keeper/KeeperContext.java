@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  *
  * @param directory has a directory for each volume, named by its id
  * @param isLiving whether the deployment of that instance or run still exists; it blocks
- * @param periodicSnapshots limits how many run at once
+ * @param periodicSnapshots limits how many of these and of those for backups run at once
  */
 record KeeperContext(String node, Path directory, VolumeCatalog catalog, VolumePacks packs, Predicate<InstanceSpec> isLiving,
         Clock clock, Supplier<UUID> ids, Duration snapshotInterval, Semaphore periodicSnapshots, FormatLevel level) {}

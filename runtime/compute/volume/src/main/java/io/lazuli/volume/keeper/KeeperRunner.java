@@ -4,6 +4,7 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.kernel.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,8 @@ final class KeeperRunner {
     private final AtomicBoolean watching = new AtomicBoolean();
     private final AtomicBoolean retryPlanned = new AtomicBoolean();
     private final List<CompletableFuture<Void>> flushes = new ArrayList<>();
+    /** What the backups wait for that have asked since the last pass began. */
+    private Optional<CompletableFuture<SnapshotEndpoint.Reply>> nextBackupReply = Optional.empty();
     private boolean running;
     private boolean due;
     private boolean unconcerned;
@@ -64,6 +67,14 @@ final class KeeperRunner {
         return done;
     }
 
+    /** Completes when the writes from before this call are stored, or that has failed. */
+    synchronized CompletableFuture<SnapshotEndpoint.Reply> storeChanges() {
+        CompletableFuture<SnapshotEndpoint.Reply> reply = nextBackupReply.orElseGet(CompletableFuture::new);
+        nextBackupReply = Optional.of(reply);
+        schedule();
+        return reply;
+    }
+
     synchronized boolean canRetire() {
         return !running && unconcerned && users.isIdle();
     }
@@ -78,16 +89,22 @@ final class KeeperRunner {
 
     private void runPass() {
         List<CompletableFuture<Void>> served;
+        Optional<CompletableFuture<SnapshotEndpoint.Reply>> backupReply;
         boolean read;
         synchronized (this) {
             due = false;
             served = List.copyOf(flushes);
             flushes.clear();
+            backupReply = nextBackupReply;
+            nextBackupReply = Optional.empty();
             read = clock.nanos() - nextReadNanos >= 0;
             nextReadNanos = read ? clock.nanos() + READ_INTERVAL_NANOS : nextReadNanos;
         }
         boolean idle = false;
         try {
+            if (backupReply.isPresent()) {
+                serve(backupReply.get());
+            }
             keeper.pass(read, !served.isEmpty());
             idle = keeper.isUnconcerned();
             if (keeper.hasFailures() && retryPlanned.compareAndSet(false, true)) {
@@ -104,6 +121,17 @@ final class KeeperRunner {
             ended(idle);
             served.forEach(flush -> flush.complete(null));
         }
+    }
+
+    /** While the node has no permit for a snapshot, the keeper does its other work between the attempts. */
+    private void serve(CompletableFuture<SnapshotEndpoint.Reply> backupReply) throws InterruptedException {
+        keeper.storeChanges().ifPresentOrElse(backupReply::complete, () -> postpone(backupReply));
+    }
+
+    private synchronized void postpone(CompletableFuture<SnapshotEndpoint.Reply> backupReply) {
+        nextBackupReply.ifPresent(later -> backupReply.thenAccept(later::complete));
+        nextBackupReply = Optional.of(backupReply);
+        schedule();
     }
 
     private synchronized void ended(boolean idle) {

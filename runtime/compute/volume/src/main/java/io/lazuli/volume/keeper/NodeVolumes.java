@@ -62,6 +62,7 @@ public final class NodeVolumes implements Service {
                 new Semaphore(MAX_PERIODIC_SNAPSHOTS, true), node.formatLevel())));
         node.own(catalog.subscribe(keepers::wake)::run);
         node.provide(InstanceVolumes.class, keepers);
+        node.spawn(SnapshotEndpoint.create(keepers::storeChanges), SnapshotEndpoint.NAME);
         nextSurveyNanos = node.clock().nanos();
         node.repeat(new Periodic.OnEveryNode("volume-passes", Collections.min(List.of(TICK, interval)), keepers::tick));
         node.repeat(new Periodic.OnEveryNode("volume-survey", TICK, () -> survey(node, keepers)));

@@ -55,20 +55,14 @@ final class Snapshotter {
     /** After a stop, for a volume that has no sound snapshot, and periodically while files change. */
     void takeIfDue() throws IOException, InterruptedException {
         long nowNanos = context.clock().nanos();
-        List<Volume> open = new ArrayList<>();
-        for (Volume volume : records.own()) {
-            records.local(volume).requireSnapshotOfAttributes();
-            if (records.local(volume).state() == Marker.State.DIRTY || !volume.history().damage().isEmpty()) {
-                open.add(volume);
-            }
-        }
+        List<Volume> open = open();
         if (open.isEmpty()) {
             unsavedSinceMillis = 0;
             failure = "";
         } else if (!failure.isEmpty() || users.stops() != savedStops || open.stream().noneMatch(users::isUsed)) {
             take(List.of(), UnaryOperator.identity());
         } else if (unsavedSinceMillis != 0 || open.stream().anyMatch(volume -> baseOf(volume).isEmpty())
-                || (schedule.isCheckDue(nowNanos) && haveChanged(open, nowNanos))) {
+                || (schedule.isCheckDue(nowNanos) && haveChanged(open, nowNanos, false))) {
             noteUnsaved();
             if (schedule.allowsPause(nowNanos)) {
                 takeInTurn();
@@ -76,8 +70,37 @@ final class Snapshotter {
         }
     }
 
-    private boolean haveChanged(List<Volume> open, long nowNanos) throws IOException {
-        boolean walk = nowNanos - walkedNanos >= WALK_INTERVAL_NANOS;
+    /**
+     * Brings all writes from before this call into the newest snapshots. Without a change it pauses and writes nothing.
+     *
+     * @return false if the node is busy with other snapshots, so that the call must be repeated
+     */
+    boolean takeIfChanged() throws IOException, InterruptedException {
+        List<Volume> open = open();
+        if (open.isEmpty() || (unsavedSinceMillis == 0 && failure.isEmpty() && users.stops() == savedStops
+                && open.stream().allMatch(volume -> baseOf(volume).isPresent())
+                && !haveChanged(open, context.clock().nanos(), true))) {
+            return true;
+        }
+        noteUnsaved();
+        // The cause of the last failure may be gone, so this attempt does not wait until another pause is allowed.
+        failure = "";
+        return takeInTurn();
+    }
+
+    /** The volumes that may differ from a sound snapshot. */
+    private List<Volume> open() throws IOException {
+        List<Volume> open = new ArrayList<>();
+        for (Volume volume : records.own()) {
+            if (records.local(volume).state() == Marker.State.DIRTY || !volume.history().damage().isEmpty()) {
+                open.add(volume);
+            }
+        }
+        return open;
+    }
+
+    private boolean haveChanged(List<Volume> open, long nowNanos, boolean mustWalk) throws IOException {
+        boolean walk = mustWalk || nowNanos - walkedNanos >= WALK_INTERVAL_NANOS;
         boolean changed = false;
         for (Volume volume : open) {
             TrackedDirectory tracked = records.local(volume).tracked();
@@ -91,13 +114,15 @@ final class Snapshotter {
         return changed;
     }
 
-    private void takeInTurn() throws IOException, InterruptedException {
-        if (context.periodicSnapshots().tryAcquire(MAX_TURN_WAIT_SECONDS, TimeUnit.SECONDS)) {
-            try {
-                take(List.of(), UnaryOperator.identity());
-            } finally {
-                context.periodicSnapshots().release();
-            }
+    private boolean takeInTurn() throws IOException, InterruptedException {
+        if (!context.periodicSnapshots().tryAcquire(MAX_TURN_WAIT_SECONDS, TimeUnit.SECONDS)) {
+            return false;
+        }
+        try {
+            take(List.of(), UnaryOperator.identity());
+            return true;
+        } finally {
+            context.periodicSnapshots().release();
         }
     }
 

@@ -6,6 +6,7 @@ import io.lazuli.fabric.volume.VolumeOrder;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.RoleKind;
+import io.lazuli.volume.keeper.SnapshotEndpoint.Reply;
 import io.lazuli.volume.snapshot.Limits;
 import io.lazuli.volume.snapshot.SnapshotDamagedException;
 import io.lazuli.volume.snapshot.SnapshotReader;
@@ -46,6 +47,7 @@ final class VolumeKeeper {
     private record Release(String reason, List<Volume> volumes, UnaryOperator<Volume> change) {}
 
     private final KeeperContext context;
+    private final InstanceKey instance;
     private final VolumeUsers users;
     private final Runnable onObstacleChange;
     private final VolumeRecords records;
@@ -63,6 +65,7 @@ final class VolumeKeeper {
 
     VolumeKeeper(KeeperContext context, InstanceKey instance, VolumeUsers users, Runnable onObstacleChange) {
         this.context = context;
+        this.instance = instance;
         this.users = users;
         this.startedNanos = context.clock().nanos();
         this.onObstacleChange = onObstacleChange;
@@ -95,6 +98,28 @@ final class VolumeKeeper {
             attempt("copying ahead", this::copyAhead);
             attempt("deleting a directory", this::discard);
             attempt("reporting", this::report);
+        }
+    }
+
+    /**
+     * For a backup. It does not back off, and the next pass repeats and reports a snapshot that has failed here.
+     *
+     * @return empty if the node is busy with other snapshots, so that the call must be repeated
+     */
+    Optional<Reply> storeChanges() throws InterruptedException {
+        try {
+            records.read();
+            publish();
+            return !snapshotter.takeIfChanged() ? Optional.empty()
+                    : Optional.of(new Reply(records.own().stream().map(volume -> volume.home().token()).toList(), ""));
+        } catch (IOException | RuntimeException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException("the snapshot for a backup was interrupted");
+            }
+            LOG.warn("The snapshot of {} for a backup has failed: {}", instance, e.toString());
+            return Optional.of(Reply.failed("its snapshot has failed on " + context.node() + ": " + Retries.describe(e)));
+        } finally {
+            publish();
         }
     }
 

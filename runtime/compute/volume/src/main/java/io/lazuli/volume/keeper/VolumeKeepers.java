@@ -48,6 +48,10 @@ final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
         runnerOf(instance).wake();
     }
 
+    synchronized CompletionStage<SnapshotEndpoint.Reply> storeChanges(InstanceKey instance) {
+        return runnerOf(instance).storeChanges();
+    }
+
     synchronized void tick() {
         runners.values().removeIf(KeeperRunner::canRetire);
         runners.values().forEach(KeeperRunner::tick);

@@ -251,6 +251,10 @@ final class KeeperCloud implements Clock, AutoCloseable {
             return assigned.flatMap(users::obstacle);
         }
 
+        Optional<SnapshotEndpoint.Reply> storeChanges() throws InterruptedException {
+            return keeper.storeChanges();
+        }
+
         void watch() {
             keeper.watchDuringPass();
         }
