@@ -58,7 +58,7 @@ final class BackupRun {
 
     private BackupResult attempt(RunLock lock) {
         context.reporter().begin(0);
-        context.reporter().advance("taking a checkpoint", 0);
+        context.reporter().advance(selection.isEmpty() ? "storing volumes and taking a checkpoint" : "taking a checkpoint", 0);
         Catalog catalog = Catalog.load(destination);
         PackWriter writer = new PackWriter(destination, lock.run(), packs, context.tuning().packBytes());
         PieceSink sink = new PieceSink(catalog, writer);
@@ -85,7 +85,8 @@ final class BackupRun {
     }
 
     private Manifest export(String run, PieceSink sink) {
-        Checkpoint checkpoint = context.tuning().retry().get(source::checkpoint);
+        Checkpoint checkpoint =
+                context.tuning().retry().get(selection.isEmpty() ? source::checkpoint : source::checkpointOfAccounts);
         Renewal renewal = new Renewal(context.tuning().renewalPeriod(), checkpoint::renew);
         try (renewal; Export export = new Export(context, checkpoint, sink, box, readBytes)) {
             Checkpoint.Info info = context.tuning().retry().get(checkpoint::info);

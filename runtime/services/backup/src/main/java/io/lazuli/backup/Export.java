@@ -109,7 +109,11 @@ final class Export implements AutoCloseable {
     private StoredItem exportOrNoteGap(Item item) {
         for (int tries = 1; ; tries++) {
             try {
-                return exportItem(item);
+                StoredItem stored = exportItem(item);
+                if (item.kind().equals(ItemKind.VOLUME)) {
+                    StaleVolumes.gapOf(item).ifPresent(cause -> gaps.put(StaleVolumes.GAP_PREFIX + item.name(), cause));
+                }
+                return stored;
             } catch (BrokenItem e) {
                 Interrupts.check();
                 // The parts of blobs that have failed are claimed, so a second try would not read them.

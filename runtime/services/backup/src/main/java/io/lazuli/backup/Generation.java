@@ -1,11 +1,13 @@
 package io.lazuli.backup;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.lazuli.api.backup.BackupApi.Backup;
 import io.lazuli.api.backup.ItemKind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,7 +20,8 @@ import java.util.stream.Stream;
  * @param selection the accounts that were asked for; empty for the whole cloud
  * @param accounts the accounts that it holds
  * @param totals of each kind that it holds
- * @param gaps why it lacks the data of an item, by names such as {@code database shop}. The JSON is left out if there are none
+ * @param gaps why it lacks the data of an item, by names such as {@code database shop}, and why a volume is stale.
+ *     It is whole only if there are none. The JSON is then left out
  */
 public record Generation(String id, String cloud, String from, String to, List<String> selection, List<String> accounts,
         Secrets secrets, Map<ItemKind, Totals> totals, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> gaps) {
@@ -27,6 +30,26 @@ public record Generation(String id, String cloud, String from, String to, List<S
 
     /** What became of keys and secrets. */
     public enum Secrets { ENCRYPTED, OMITTED }
+
+    /** The gaps of the items that have no data, and cannot be restored. */
+    public Map<String, String> missingItems() {
+        Map<String, String> missing = new TreeMap<>(gaps);
+        missing.keySet().removeIf(gap -> gap.startsWith(StaleVolumes.GAP_PREFIX));
+        return missing;
+    }
+
+    /** The other gaps, by the names of their volumes. These are restored from a snapshot that may lack the last writes. */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public Map<String, String> staleVolumes() {
+        Map<String, String> stale = new TreeMap<>();
+        gaps.forEach((gap, cause) -> {
+            if (gap.startsWith(StaleVolumes.GAP_PREFIX)) {
+                stale.put(gap.substring(StaleVolumes.GAP_PREFIX.length()), cause);
+            }
+        });
+        return stale;
+    }
 
     /** As the cloud records it. */
     public Backup summary(String by, String node, String destination) {

@@ -51,6 +51,10 @@ record Manifest(String format, int version, String run, String cloud, String fro
     }
 
     Generation describe(String id) {
-        return new Generation(id, cloud, from, to, selection, accounts, secrets, totals, gaps);
+        return describe(id, gaps);
+    }
+
+    Generation describe(String id, Map<String, String> knownGaps) {
+        return new Generation(id, cloud, from, to, selection, accounts, secrets, totals, knownGaps);
     }
 }

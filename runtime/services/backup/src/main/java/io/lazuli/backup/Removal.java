@@ -82,13 +82,13 @@ final class Removal {
         drop(lock, catalog.files(), plan.rewritten().stream().map(Pack::name).toList(), keepers);
     }
 
-    /** Only a generation that is whole, and whose backup has ended, takes the place of an older one. */
+    /** Only a generation that is undamaged, and whose backup has ended, takes the place of an older one. */
     private void removeGenerations(Manifests manifests, List<Unfinished> notes, Catalog catalog) {
         keptIds.clear();
         keptIds.addAll(manifests.unreadable().keySet());
         List<String> doubts = new ArrayList<>(manifests.unreadable().values());
         GenerationWalk walk = new GenerationWalk(catalog, (piece, copies) -> need(catalog, piece, copies));
-        Map<String, Integer> counts = new HashMap<>();
+        Map<String, Retention> retentions = new HashMap<>();
         // After a cloud's clock was ahead, the backup that has just been made is not the one with the latest date.
         Map<String, Manifests.Found> writtenLast = manifests.readable().stream().collect(Collectors.toMap(
                 found -> found.manifest().series(), found -> found,
@@ -96,10 +96,9 @@ final class Removal {
         for (Manifests.Found found : manifests.readable().reversed()) {
             Manifest manifest = found.manifest();
             context.reporter().advance("generation " + found.id(), 0);
-            // One with gaps replaces only those with the same gaps, so the last backups of a database that waits stay.
-            String peers = manifest.series() + String.join(",", manifest.gaps().keySet());
-            int successors = Math.max(counts.getOrDefault(manifest.series(), 0), counts.getOrDefault(peers, 0));
-            if (successors >= keep && !found.equals(writtenLast.get(manifest.series()))) {
+            Retention retention = retentions.computeIfAbsent(manifest.series(), series -> new Retention(keep));
+            Generation generation = withAllGaps(found, catalog);
+            if (!retention.keeps(generation) && !found.equals(writtenLast.get(manifest.series()))) {
                 destination.delete(Manifests.fileOf(found.id()));
                 removed.add(found.id());
                 continue;
@@ -108,12 +107,21 @@ final class Removal {
             if (!walk.walk(manifest, piece -> { })) {
                 doubts.add("generation " + found.id() + " is damaged");
             } else if (notes.stream().noneMatch(note -> note.run().equals(manifest.run()))) {
-                counts.merge(peers, 1, Integer::sum);
+                retention.count(generation);
             }
         }
         if (!doubts.isEmpty()) {
             // What it needs is not known, and somebody may yet bring a lost file back.
             throw new Deferral(doubts.getFirst() + "; 'lazuli backup verify' says what to do");
+        }
+    }
+
+    /** One whose list of volumes is damaged never counts, because its walk finds that damage too. */
+    private static Generation withAllGaps(Manifests.Found found, Catalog catalog) {
+        try {
+            return StaleVolumes.withUnmarked(found, catalog);
+        } catch (DamageException e) {
+            return found.generation();
         }
     }
 

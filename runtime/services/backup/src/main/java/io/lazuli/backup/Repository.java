@@ -59,8 +59,8 @@ public final class Repository {
     }
 
     /**
-     * Keeps the newest generations of each cloud and selection, and removes what none of them needs. Does not wait for other
-     * runs: see {@link PruneResult#deferred()}.
+     * Keeps the newest {@code keep} whole generations of each cloud and selection, and at most twice as many with gaps. Removes
+     * what none of them needs. Does not wait for other runs: see {@link PruneResult#deferred()}.
      *
      * @param keep 1 or more
      */

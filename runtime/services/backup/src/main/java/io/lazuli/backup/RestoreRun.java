@@ -420,7 +420,8 @@ final class RestoreRun {
         }
         if (item.kind().equals(ItemKind.VOLUME)) {
             String time = item.properties().path(Item.SNAPSHOT_AT).asText();
-            volumes.put(item.name(), time.isEmpty() ? "had NO SNAPSHOT, and starts as a new one" : "has its state of " + time);
+            volumes.put(item.name(), (time.isEmpty() ? "had NO SNAPSHOT, and starts as a new one" : "has its state of " + time)
+                    + StaleVolumes.warningOf(item, generation.manifest()).orElse(""));
         }
         if (item.kind().equals(ItemKind.HUB)) {
             boolean goesToOwnAccount = !StoredItem.deploymentOf(item).isEmpty() && !isRenamed(item);

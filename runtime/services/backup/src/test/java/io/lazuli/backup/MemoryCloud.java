@@ -107,6 +107,12 @@ final class MemoryCloud implements BackupSource, RestoreTarget {
                         .sorted().toList()), frozen);
     }
 
+    @Override
+    public Checkpoint checkpointOfAccounts() {
+        before.accept("accounts only");
+        return checkpoint();
+    }
+
     private final class Frozen implements Checkpoint {
 
         private final Info info;

@@ -79,6 +79,16 @@ class RemoteCloudTest extends RepositoryFixture {
     }
 
     @Test
+    void onlyABackupOfAccountsGoesWithoutSnapshotsOfVolumes() {
+        AtomicInteger withoutSnapshots = new AtomicInteger();
+        cloud.before = call -> withoutSnapshots.addAndGet(call.equals("accounts only") ? 1 : 0);
+        backup(new RemoteCloud(List.of(new Node(cloud))), destination);
+        assertEquals(0, withoutSnapshots.get());
+        backup(new RemoteCloud(List.of(new Node(cloud))), destination, "shop");
+        assertEquals(1, withoutSnapshots.get());
+    }
+
+    @Test
     void aRestoreGoesOnAtTheNextNode() {
         backup();
         for (Operation operation : List.of(

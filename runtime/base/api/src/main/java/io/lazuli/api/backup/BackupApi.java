@@ -41,7 +41,8 @@ public final class BackupApi {
      * @param by {@code schedule}, {@code request}, {@code command}, or {@code unknown} if a node found it in its destination
      * @param node has written or found it; empty for a command
      * @param accounts those that were selected; empty for the whole cloud
-     * @param gaps the items whose data it lacks, such as {@code database shop}
+     * @param gaps the items whose data it lacks, such as {@code database shop}, and for each stale volume
+     *     {@code any unstored writes of stale volume NAME}
      * @param secrets whether it holds keys and secrets, encrypted
      */
     public record Backup(String id, String cloud, long takenAtMillis, String by, String node, String destination,
@@ -52,10 +53,11 @@ public final class BackupApi {
         }
     }
 
-    /** @param kind {@link #OVERDUE} or {@link #DAMAGED} */
+    /** @param kind {@link #OVERDUE}, {@link #INCOMPLETE} or {@link #DAMAGED} */
     public record Problem(String kind, String problem, String consequence, String remedy) {
 
         public static final String OVERDUE = "overdue";
+        public static final String INCOMPLETE = "incomplete";
         public static final String DAMAGED = "damaged";
     }
 
@@ -77,7 +79,7 @@ public final class BackupApi {
     /**
      * @param kind {@code backup} or {@code verify}
      * @param state {@code waiting} for a node, {@code running}, {@code succeeded} or {@code failed}. A verification that finds
-     *     damage has succeeded
+     *     damage has succeeded. A backup that is written with gaps has failed
      * @param totalBytes 0 if it is not known
      */
     public record Run(String kind, boolean scheduled, String state, String node, long createdAtMillis, long doneBytes,

@@ -29,6 +29,11 @@ public record Item(ItemKind kind, String account, String name, ObjectNode proper
     public static final String DATABASES = "databaseNames";
     /** The property of a volume that tells when its snapshot was taken. It is missing if there was none. */
     public static final String SNAPSHOT_AT = "snapshotAt";
+    /**
+     * The property of a volume that tells why its snapshot may lack writes from before the backup. It is empty if the snapshot
+     * has them all. It is missing if the node was of an earlier version, which cannot tell.
+     */
+    public static final String STALE_CAUSE = "staleCause";
 
     /** Of an {@link ItemKind#ARCHIVE}: the name of its database. */
     public String archivedDatabase() {

@@ -39,7 +39,7 @@ public final class BackupCommand extends RepositoryCommand {
             description = "Only this account, without deployments and billing; may be repeated.")
     private List<String> accounts = List.of();
 
-    @Option(names = "--keep", paramLabel = "N", description = "Afterwards removes all but the newest N generations.")
+    @Option(names = "--keep", paramLabel = "N", description = "Afterwards prunes to the newest N whole generations.")
     private Integer keep;
 
     @Mixin
@@ -150,7 +150,7 @@ public final class BackupCommand extends RepositoryCommand {
         private String place;
 
         @Option(names = "--keep", paramLabel = "N", required = true,
-                description = "The newest N of each cloud and selection stay.")
+                description = "N whole ones of each cloud and selection stay.")
         private int keep;
 
         @Override

@@ -9,10 +9,12 @@ import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.Table;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Results of backups and restores, for people. */
 final class BackupTexts {
@@ -53,7 +55,19 @@ final class BackupTexts {
     }
 
     static String gaps(Generation generation) {
-        return Console.plain("backup " + generation.id() + " LACKS " + generation.describeGaps());
+        List<String> parts = new ArrayList<>();
+        if (!generation.missingItems().isEmpty()) {
+            parts.add("LACKS " + withCauses("", generation.missingItems()));
+        }
+        if (!generation.staleVolumes().isEmpty()) {
+            parts.add("may lack the last writes of " + withCauses("STALE volume ", generation.staleVolumes()));
+        }
+        return Console.plain("backup " + generation.id() + " " + String.join(", and ", parts));
+    }
+
+    private static String withCauses(String prefix, Map<String, String> causes) {
+        return causes.entrySet().stream().map(cause -> prefix + cause.getKey() + " (" + cause.getValue() + ")")
+                .collect(Collectors.joining(", "));
     }
 
     static String removal(PruneResult result) {

@@ -29,14 +29,14 @@ final class VolumeItems {
 
     private VolumeItems() {}
 
-    static Item itemOf(Volume volume, String location) {
+    static Item itemOf(Volume volume, String location, String staleCause) {
         Volume.Owner owner = volume.owner();
         ObjectNode json = TransferJson.object().put("format", FORMAT).put(Item.DEPLOYMENT, volume.instance().deployment())
                 .put(Item.PROJECT, owner.project()).put("path", volume.mount().path())
                 .put("sizeBytes", volume.mount().sizeBytes())
                 .put("createdAt", time(volume.createdAtMillis()))
                 .put("deploymentCreatedAt", time(owner.deploymentCreatedAtMillis()))
-                .put("sequence", volume.history().sequence());
+                .put("sequence", volume.history().sequence()).put(Item.STALE_CAUSE, staleCause);
         if (volume.retention().expiresAtMillis() != 0) {
             json.put(EXPIRES_AT, time(volume.retention().expiresAtMillis()));
         }

@@ -40,11 +40,24 @@ import java.util.stream.Stream;
 /**
  * One item for each volume. The packs of its newest snapshot are the entries of a container, so a backup sends each of them once.
  * A restore fills a container under a new id, and writes the record last. A handle is that id and the container's handle.
+ *
+ * @param staleCauses what {@link BackupSnapshots#take} has found before the checkpoint. Empty if it was not called
  */
 public record VolumeTransfer(ContainerItems containers, VolumeCatalog catalog, PackInventory packs, FabricService fabric,
-        FormatLevel level, Clock clock) implements ItemTransfer {
+        FormatLevel level, Clock clock, BackupSnapshots snapshots, Optional<Map<String, String>> staleCauses)
+        implements ItemTransfer {
 
     private static final int PAGE_VOLUMES = 500;
+
+    public VolumeTransfer(ContainerItems containers, VolumeCatalog catalog, PackInventory packs, FabricService fabric,
+            FormatLevel level, Clock clock, BackupSnapshots snapshots) {
+        this(containers, catalog, packs, fabric, level, clock, snapshots, Optional.empty());
+    }
+
+    @Override
+    public ItemTransfer prepare() {
+        return new VolumeTransfer(containers, catalog, packs, fabric, level, clock, snapshots, Optional.of(snapshots.take()));
+    }
 
     @Override
     public boolean isInUse(FrozenRows rows) {
@@ -64,8 +77,13 @@ public record VolumeTransfer(ContainerItems containers, VolumeCatalog catalog, P
         List<Item> items = StoredVolumes.in(rows).all().stream()
                 .filter(one -> !one.isDeleted() && one.fullName().compareTo(cursor) > 0)
                 .sorted(Comparator.comparing(Volume::fullName)).limit(PAGE_VOLUMES)
-                .map(one -> VolumeItems.itemOf(one, locations.getOrDefault(CONTAINER_PREFIX + one.id(), ""))).toList();
+                .map(one -> VolumeItems.itemOf(one, locations.getOrDefault(CONTAINER_PREFIX + one.id(), ""), staleCause(one)))
+                .toList();
         return new Page<>(items, items.size() < PAGE_VOLUMES ? "" : items.getLast().name());
+    }
+
+    private String staleCause(Volume volume) {
+        return staleCauses.map(causes -> causes.getOrDefault(volume.id(), "")).orElse("no snapshot was asked for");
     }
 
     static <T> Stream<T> all(Function<String, Page<T>> pages) {

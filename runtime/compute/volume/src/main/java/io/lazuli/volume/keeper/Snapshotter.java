@@ -92,6 +92,7 @@ final class Snapshotter {
     private List<Volume> open() throws IOException {
         List<Volume> open = new ArrayList<>();
         for (Volume volume : records.own()) {
+            records.local(volume).requireSnapshotOfAttributes();
             if (records.local(volume).state() == Marker.State.DIRTY || !volume.history().damage().isEmpty()) {
                 open.add(volume);
             }

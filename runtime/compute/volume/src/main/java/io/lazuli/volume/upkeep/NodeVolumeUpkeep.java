@@ -1,5 +1,6 @@
 package io.lazuli.volume.upkeep;
 
+import com.typesafe.config.Config;
 import io.lazuli.api.Resource;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.fabric.api.FabricService;
@@ -7,6 +8,7 @@ import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.fabric.volume.VolumeDisposal;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.SettingsReader;
 import io.lazuli.service.ClusterMembers;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
@@ -17,6 +19,8 @@ import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.projects.ProjectData;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.service.usage.UsageSink;
+import io.lazuli.volume.backup.BackupSnapshots;
+import io.lazuli.volume.backup.SnapshotClient;
 import io.lazuli.volume.backup.VolumeTransfer;
 import io.lazuli.volume.snapshot.SnapshotReader;
 import io.lazuli.volume.store.PackInventory;
@@ -36,10 +40,22 @@ public final class NodeVolumeUpkeep implements Service {
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(15);
     private static final Duration METER_INTERVAL = Duration.ofSeconds(10);
     private static final Duration VERIFIER_INTERVAL = Duration.ofSeconds(30);
+    /** A command line waits 5 minutes for its checkpoint. */
+    private static final Duration MAX_BACKUP_TIMEOUT = Duration.ofMinutes(3);
 
     @Override
     public Descriptor describe() {
         return Descriptor.named("volume-upkeep").backingUp(ItemKind.VOLUME).metering(VolumeMeter.RESOURCE, Meter.STORAGE);
+    }
+
+    @Override
+    public void check(Config config) {
+        backupTimeout(config);
+    }
+
+    private static Duration backupTimeout(Config config) {
+        return Duration.ofMillis(
+                new SettingsReader(config).millisIn("lazuli.volumes.backup-timeout", 1_000, MAX_BACKUP_TIMEOUT.toMillis()));
     }
 
     @Override
@@ -50,8 +66,10 @@ public final class NodeVolumeUpkeep implements Service {
         VolumeDisposal disposal = VolumeDisposal.of(catalog, fabric, node.clock());
         node.provide(VolumeDisposal.class, disposal);
         node.provide(ProjectData.class, new Arrivals(disposal, node.blocking()));
-        node.backup(ItemKind.VOLUME,
-                new VolumeTransfer(node.require(ContainerItems.class), catalog, packs, fabric, node.formatLevel(), node.clock()));
+        BackupSnapshots snapshots = new BackupSnapshots(
+                catalog, new SnapshotClient(node.system()), backupTimeout(node.config()), BackupSnapshots.RETRIES, node.clock());
+        node.backup(ItemKind.VOLUME, new VolumeTransfer(
+                node.require(ContainerItems.class), catalog, packs, fabric, node.formatLevel(), node.clock(), snapshots));
 
         VolumeSweeper sweeper =
                 new VolumeSweeper(disposal, packs, (store, root) -> new SnapshotReader(store, root).packs(), () -> members(node));

@@ -17,6 +17,15 @@ import java.util.List;
  */
 public interface ItemTransfer {
 
+    /**
+     * Stores what the rows lack so far, before a backup of the whole cloud freezes them. It blocks for a limited time.
+     *
+     * @return the transfer that reads that checkpoint. Its items tell what could not be stored
+     */
+    default ItemTransfer prepare() {
+        return this;
+    }
+
     /** False if the cloud has no such item. Backups then do not name the kind, so versions that lack it can read them. */
     default boolean isInUse(FrozenRows rows) {
         return true;

@@ -39,8 +39,17 @@ public final class RemoteCloud implements BackupSource, RestoreTarget {
 
     @Override
     public Checkpoint checkpoint() {
+        return open(TransferJson.object());
+    }
+
+    @Override
+    public Checkpoint checkpointOfAccounts() {
+        return open(TransferJson.object().put("accountsOnly", true));
+    }
+
+    private Checkpoint open(ObjectNode request) {
         int node = preferred.get();
-        JsonNode answer = TransferJson.parse(call(node, Operation.CHECKPOINT, TransferJson.object(), Reason.BUSY));
+        JsonNode answer = TransferJson.parse(call(node, Operation.CHECKPOINT, request, Reason.BUSY));
         return new RemoteCheckpoint(node, answer.path("checkpoint").asText(), TransferJson.info(answer));
     }
 

@@ -57,7 +57,7 @@ public final class TransferServer {
         Request request = read(body);
         JsonNode json = request.json();
         return switch (operation) {
-            case CHECKPOINT -> open();
+            case CHECKPOINT -> open(json.path("accountsOnly").asBoolean());
             case ITEMS -> batch(() -> TransferJson.bytes(TransferJson.toJson(
                     checkpoint(json).items(kind(json), text(json, "account"), text(json, "cursor")), TransferJson::toJson)));
             case ENTRIES -> batch(() -> TransferJson.bytes(TransferJson.toJson(
@@ -101,7 +101,7 @@ public final class TransferServer {
         return new Request(TransferJson.parse(line.toByteArray()), InputStream.nullInputStream());
     }
 
-    private byte[] open() {
+    private byte[] open(boolean accountsOnly) {
         checkpoints.forEach((id, open) -> {
             if (nanoTime.getAsLong() - open.renewedNanos() > TransferLimits.CHECKPOINT_LEASE.toNanos()) {
                 close(id);
@@ -110,7 +110,7 @@ public final class TransferServer {
         if (checkpoints.size() >= MAX_CHECKPOINTS) {
             throw new BackupException(Reason.BUSY, "this node serves " + MAX_CHECKPOINTS + " backups already");
         }
-        Checkpoint checkpoint = source.checkpoint();
+        Checkpoint checkpoint = accountsOnly ? source.checkpointOfAccounts() : source.checkpoint();
         String id = UUID.randomUUID().toString();
         checkpoints.put(id, new Open(checkpoint, nanoTime.getAsLong()));
         return TransferJson.bytes(TransferJson.toJson(checkpoint.info()).put("checkpoint", id));

@@ -19,6 +19,9 @@ final class BackupHealth {
     /** For the backup that is due, with its retries. */
     static final Duration GRACE = Duration.ofDays(1);
 
+    private static final String NOT_WHOLE = "the newest backup is not whole";
+    private static final String GAPS_REMEDY = "remove the causes that 'lazuli backup list DEST' names, and back up again";
+
     private BackupHealth() {}
 
     /** @param needsBackups is asked only if there is no recent one */
@@ -30,13 +33,19 @@ final class BackupHealth {
                     "they cannot be restored whole", "make a new backup and verify again, on the console's page Backups"));
         }
         boolean recent = lastMillis.filter(taken -> nowMillis <= dueMillis(ledger, taken) + GRACE.toMillis()).isPresent();
+        boolean incomplete = ledger.backups().stream()
+                .filter(backup -> backup.accounts().isEmpty() && !BackupLedger.isAhead(backup, nowMillis)).findFirst()
+                .filter(newest -> !newest.gaps().isEmpty()).isPresent();
         if (!recent && needsBackups.getAsBoolean()) {
             problems.add(new Problem(Problem.OVERDUE,
                     lastMillis.map(taken -> "the last backup of the whole cloud is " + days(nowMillis - taken) + " old")
-                            .orElse("no backup of the whole cloud is recorded"),
+                            .orElse("no backup of the whole cloud is recorded") + (incomplete ? "; " + NOT_WHOLE : ""),
                     "a mistake or the loss of the disks can destroy " + (lastMillis.isEmpty() ? "all data" : "all newer data"),
-                    plansOfCloud(ledger).findAny().isPresent() ? "make one on the console's page Backups"
+                    incomplete ? GAPS_REMEDY
+                            : plansOfCloud(ledger).findAny().isPresent() ? "make one on the console's page Backups"
                             : "set up scheduled backups of the whole cloud, or run 'lazuli backup DEST'"));
+        } else if (incomplete) {
+            problems.add(new Problem(Problem.INCOMPLETE, NOT_WHOLE, "a restore of it can lack data", GAPS_REMEDY));
         }
         return new Health(true, lastMillis.orElse(null), problems);
     }

@@ -9,21 +9,28 @@ import io.lazuli.api.backup.Entry;
 import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.backup.Page;
+import io.lazuli.backup.work.Retry;
+import io.lazuli.backup.work.Ticker;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
 import io.lazuli.storage.store.RowCheckpoint;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** This cloud as the source of backups. */
 final class CloudBackupSource implements BackupSource {
+
+    private static final Duration MAX_FREEZE_RETRY = Duration.ofSeconds(30);
 
     private final Supplier<String> cloud;
     private final Supplier<CompletionStage<RowCheckpoint>> checkpoints;
@@ -44,23 +51,42 @@ final class CloudBackupSource implements BackupSource {
 
     @Override
     public Checkpoint checkpoint() {
-        return calls.get(() -> {
-            String name = cloud.get();
-            long fromMillis = clock.epochMillis();
-            RowCheckpoint taken = Blocking.await(checkpoints.get());
-            try {
-                Instant to = Instant.ofEpochMilli(Math.max(fromMillis, clock.epochMillis()));
-                FrozenRows rows = new FrozenRows(taken.rows(), taken.groups(), fromMillis);
-                List<String> names = accounts.apply(rows);
-                List<ItemKind> kinds = transfers.keySet().stream().filter(kind -> transfers.get(kind).isInUse(rows)).sorted()
-                        .toList();
-                kinds.forEach(kind -> requireWhole(kind, rows, names));
-                return new Frozen(taken, rows, new Checkpoint.Info(name, Instant.ofEpochMilli(fromMillis), to, names, kinds));
-            } catch (RuntimeException e) {
-                taken.close();
-                throw e;
-            }
-        });
+        return prepareAndFreeze(ItemTransfer::prepare);
+    }
+
+    @Override
+    public Checkpoint checkpointOfAccounts() {
+        return prepareAndFreeze(UnaryOperator.identity());
+    }
+
+    /** The interval begins before the preparation, because a volume's snapshot may lack what was written during that. */
+    private Checkpoint prepareAndFreeze(UnaryOperator<ItemTransfer> preparation) {
+        String name = calls.get(cloud);
+        long fromMillis = clock.epochMillis();
+        long beganNanos = clock.nanos();
+        Map<ItemKind, ItemTransfer> readers = new HashMap<>();
+        transfers.forEach((kind, transfer) -> readers.put(kind, calls.get(() -> preparation.apply(transfer))));
+        // The caller's retry would repeat the preparation. So the longer that has taken, the longer the freeze is retried here.
+        Duration timeout = Duration.ofNanos(Math.min(clock.nanos() - beganNanos, MAX_FREEZE_RETRY.toNanos()));
+        return new Retry(Ticker.system(), timeout).get(() -> calls.get(() -> freeze(name, fromMillis, readers)));
+    }
+
+    private Checkpoint freeze(String name, long fromMillis, Map<ItemKind, ItemTransfer> readers) {
+        long frozenMillis = clock.epochMillis();
+        RowCheckpoint taken = Blocking.await(checkpoints.get());
+        try {
+            Instant to = Instant.ofEpochMilli(Math.max(fromMillis, clock.epochMillis()));
+            FrozenRows rows = new FrozenRows(taken.rows(), taken.groups(), frozenMillis);
+            List<String> names = accounts.apply(rows);
+            List<ItemKind> kinds =
+                    transfers.keySet().stream().filter(kind -> transfers.get(kind).isInUse(rows)).sorted().toList();
+            kinds.forEach(kind -> requireWhole(kind, rows, names));
+            Checkpoint.Info info = new Checkpoint.Info(name, Instant.ofEpochMilli(fromMillis), to, names, kinds);
+            return new Frozen(taken, rows, readers, info);
+        } catch (RuntimeException e) {
+            taken.close();
+            throw e;
+        }
     }
 
     private void requireWhole(ItemKind kind, FrozenRows rows, List<String> names) {
@@ -73,11 +99,13 @@ final class CloudBackupSource implements BackupSource {
 
         private final RowCheckpoint taken;
         private final FrozenRows rows;
+        private final Map<ItemKind, ItemTransfer> readers;
         private final Info info;
 
-        Frozen(RowCheckpoint taken, FrozenRows rows, Info info) {
+        Frozen(RowCheckpoint taken, FrozenRows rows, Map<ItemKind, ItemTransfer> readers, Info info) {
             this.taken = taken;
             this.rows = rows;
+            this.readers = readers;
             this.info = info;
         }
 
@@ -88,17 +116,17 @@ final class CloudBackupSource implements BackupSource {
 
         @Override
         public Page<Item> items(ItemKind kind, String account, String cursor) {
-            return calls.get(() -> CloudCalls.transferOf(transfers, kind).items(rows, account, cursor));
+            return calls.get(() -> CloudCalls.transferOf(readers, kind).items(rows, account, cursor));
         }
 
         @Override
         public Page<Entry> entries(Item item, String cursor) {
-            return calls.get(() -> CloudCalls.transferOf(transfers, item.kind()).entries(rows, item, cursor));
+            return calls.get(() -> CloudCalls.transferOf(readers, item.kind()).entries(rows, item, cursor));
         }
 
         @Override
         public byte[] read(ItemKind kind, Content content, long offset) {
-            return calls.get(() -> CloudCalls.transferOf(transfers, kind).read(rows, content, offset));
+            return calls.get(() -> CloudCalls.transferOf(readers, kind).read(rows, content, offset));
         }
 
         @Override
@@ -109,7 +137,7 @@ final class CloudBackupSource implements BackupSource {
         @Override
         public void close() {
             taken.close();
-            transfers.values().forEach(transfer -> transfer.release(rows));
+            readers.values().forEach(transfer -> transfer.release(rows));
         }
     }
 }

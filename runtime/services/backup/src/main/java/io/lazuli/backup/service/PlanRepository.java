@@ -15,10 +15,12 @@ import io.lazuli.backup.destination.Destination;
 import io.lazuli.kernel.Clock;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,19 +63,13 @@ final class PlanRepository {
         return result.generation();
     }
 
-    /**
-     * Returns what the backup lacks, else why unused data stay, else nothing. Neither is a failed backup: further tries would
-     * push out older generations.
-     */
-    String backUpAndPrune(Consumer<Progress> progress) {
-        Generation made = backUp(false, progress);
-        String removalProblem;
+    /** Returns why unused data stay, or nothing. That is no failed backup: further tries would push out older generations. */
+    String prune(Generation made) {
         try {
-            removalProblem = open(repository -> repository.prune(keep(repository, made), ignored -> { })).deferred();
+            return open(repository -> repository.prune(keep(repository, made), ignored -> { })).deferred();
         } catch (RuntimeException e) {
-            removalProblem = CloudCalls.describe(e);
+            return CloudCalls.describe(e);
         }
-        return made.gaps().isEmpty() ? removalProblem : ScheduleState.HAS_GAPS + made.describeGaps();
     }
 
     /** Requested backups stay beside the scheduled ones, or a few clicks would push out a week. */
@@ -82,12 +78,16 @@ final class PlanRepository {
         if (requested.isEmpty()) {
             return plan.keep();
         }
-        List<Generation> series = repository.list().generations().reversed().stream().filter(other ->
-                other.cloud().equals(made.cloud()) && other.selection().equals(made.selection()) && other.gaps().isEmpty())
-                .toList();
+        Map<Boolean, List<Generation>> byWholeness = repository.list().generations().reversed().stream()
+                .filter(other -> other.cloud().equals(made.cloud()) && other.selection().equals(made.selection()))
+                .collect(Collectors.partitioningBy(other -> other.gaps().isEmpty()));
+        return Math.max(keepAmong(byWholeness.get(true), requested), keepAmong(byWholeness.get(false), requested));
+    }
+
+    private int keepAmong(List<Generation> newestFirst, List<String> requested) {
         int keep = plan.keep();
-        for (int i = 0; i < Math.min(keep, series.size()); i++) {
-            keep += requested.contains(series.get(i).id()) ? 1 : 0;
+        for (int i = 0; i < Math.min(keep, newestFirst.size()); i++) {
+            keep += requested.contains(newestFirst.get(i).id()) ? 1 : 0;
         }
         return keep;
     }

@@ -2,6 +2,7 @@ package io.lazuli.backup.service;
 
 import io.lazuli.api.backup.BackupApi.Plan;
 import io.lazuli.api.backup.BackupApi.Verification;
+import io.lazuli.backup.Generation;
 import io.lazuli.backup.Progress;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeWarnings;
@@ -65,6 +66,7 @@ final class PlanRunner implements Lease {
 
         final String token;
         private volatile Progress progress = new Progress("", 0, 0);
+        private Optional<String> gapError = Optional.empty();
 
         Attempt(String token) {
             this.token = token;
@@ -74,11 +76,21 @@ final class PlanRunner implements Lease {
             progress = next;
         }
 
+        final Generation backUp(boolean requested) {
+            Generation made = repository.backUp(requested, this::advance);
+            if (!made.gaps().isEmpty()) {
+                gapError = Optional.of("backup " + made.id() + " is written, but is not whole: it lacks " + made.describeGaps());
+            }
+            return made;
+        }
+
         final boolean storeProgress() {
             return whileHeld(state -> state.withRun(state.run().renewed(progress, clock.epochMillis())));
         }
 
-        final void storeEnd(Optional<String> error) {
+        /** A backup with gaps is shown as failed, as its command would be. */
+        final void storeEnd(Optional<String> failure) {
+            Optional<String> error = failure.or(() -> gapError);
             whileHeld(state -> state.withRun(error.map(state.run()::failed).orElseGet(state.run()::succeeded)));
         }
 
@@ -106,7 +118,7 @@ final class PlanRunner implements Lease {
                 Verification result = repository.verify(this::advance);
                 whileHeld(state -> state.withVerification(result));
             } else {
-                madeUp = repository.backUp(true, this::advance).gaps().isEmpty();
+                madeUp = backUp(true).gaps().isEmpty();
             }
         }
 
@@ -142,7 +154,10 @@ final class PlanRunner implements Lease {
             } catch (RuntimeException e) {
                 LOG.warn("the status will not show the scheduled backup that begins now: {}", e.toString());
             }
-            removalProblem = repository.backUpAndPrune(this::advance);
+            Generation made = backUp(false);
+            String deferred = repository.prune(made);
+            // The schedule does not repeat a backup with gaps, because further tries would push out older generations.
+            removalProblem = made.gaps().isEmpty() ? deferred : ScheduleState.HAS_GAPS + made.describeGaps();
         }
 
         @Override

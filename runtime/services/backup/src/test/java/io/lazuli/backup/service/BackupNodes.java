@@ -7,6 +7,7 @@ import io.lazuli.api.backup.Entry;
 import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.backup.Page;
+import io.lazuli.api.backup.TransferJson;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.kernel.NodeWarnings;
@@ -21,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** The backup services of several nodes, with documents in memory and a cloud that has no items. The test runs their turns. */
+/** The backup services of several nodes, with documents in memory and a cloud that has no data. The test runs their turns. */
 final class BackupNodes implements Documents {
 
     final ManualClock clock = new ManualClock(Instant.parse("2030-01-31T12:00:00Z").toEpochMilli());
@@ -30,6 +31,8 @@ final class BackupNodes implements Documents {
     final NodeWarnings warnings = new NodeWarnings();
     int formatLevel = FormatLevel.ACCOUNTS;
     boolean needsBackups = true;
+    /** The cloud has a volume unless this is null. */
+    String staleCause;
 
     static Optional<ScheduleSettings> settings(Object destination, String more) {
         return ScheduleSettings.of(ConfigFactory
@@ -77,17 +80,20 @@ final class BackupNodes implements Documents {
         @Override
         public Checkpoint.Info info() {
             Instant now = Instant.ofEpochMilli(clock.epochMillis());
-            return new Checkpoint.Info(store().cloudIdOrNew(), now, now, List.of());
+            return new Checkpoint.Info(store().cloudIdOrNew(), now, now, List.of(),
+                    staleCause == null ? ItemKind.BUILT_IN : List.of(ItemKind.VOLUME));
         }
 
         @Override
         public Page<Item> items(ItemKind kind, String account, String cursor) {
-            return Page.last(List.of());
+            return Page.last(!kind.equals(ItemKind.VOLUME) ? List.of() : List.of(new Item(
+                    kind, "", "wiki/web/0/data", TransferJson.object().put(Item.STALE_CAUSE, staleCause),
+                    TransferJson.object(), "")));
         }
 
         @Override
         public Page<Entry> entries(Item item, String cursor) {
-            throw new AssertionError("there is no item");
+            return Page.last(List.of());
         }
 
         @Override

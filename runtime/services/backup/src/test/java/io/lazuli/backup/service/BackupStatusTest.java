@@ -138,6 +138,42 @@ class BackupStatusTest {
     }
 
     @Test
+    void aRunWithAStaleVolumeFailsAndWarnsUntilABackupIsWhole() {
+        PlanRunner node = cloud.start("node-1", folder, NIGHTLY);
+        nextNight(node);
+        Backup whole = cloud.api().status().last();
+        cloud.staleCause = "the storage is full";
+
+        nextNight(node);
+        assertEquals("failed", plan().run().state());
+        assertTrue(plan().run().error().contains("stale volume wiki/web/0/data (the storage is full"), plan().run().error());
+        assertEquals(whole, cloud.api().status().last());
+        assertEquals(List.of(Problem.INCOMPLETE), problems());
+        request(Kind.BACKUP);
+        work(node);
+        assertEquals("failed", plan().run().state());
+        assertEquals(1, cloud.warnings.current().size());
+
+        cloud.staleCause = "";
+        request(Kind.BACKUP);
+        work(node);
+        assertEquals("succeeded", plan().run().state());
+        assertEquals(List.of(), problems());
+        assertEquals(List.of(), cloud.warnings.current());
+    }
+
+    @Test
+    void requestedBackupsWithGapsPushOutNoScheduledOne() {
+        cloud.staleCause = "the storage is full";
+        PlanRunner node = cloud.start("node-1", folder, NIGHTLY);
+        nextNight(node);
+        request(Kind.BACKUP);
+        work(node);
+        nextNight(node);
+        assertEquals(3, folder.resolve("generations").toFile().list().length);
+    }
+
+    @Test
     void aBackupOfAClockThatWasAheadDoesNotCount() {
         record(0, List.of(), List.of());
         assertNull(BackupHealth.of(cloud.store().read(), () -> true, cloud.clock.epochMillis() - DAY.toMillis())

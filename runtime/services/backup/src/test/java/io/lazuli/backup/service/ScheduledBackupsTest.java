@@ -44,7 +44,8 @@ class ScheduledBackupsTest {
     }
 
     private String backUp() {
-        return cloud.repository("node-1", folder, "keep = 2").backUpAndPrune(progress -> { });
+        PlanRepository repository = cloud.repository("node-1", folder, "keep = 2");
+        return repository.prune(repository.backUp(false, progress -> { }));
     }
 
     private Destination destination() {

@@ -81,9 +81,11 @@ export function issuesOf({ status, deployments, instances, reasons, work, backup
   ];
 }
 
+const BACKUP_HEADLINES = { damaged: 'Some backups are damaged.', incomplete: 'The newest backup is not whole.' };
+
 const backupIssue = found => ({
   tone: toneOf(found), title: found.problem,
-  headline: found.kind === 'damaged' ? 'Some backups are damaged.' : 'Your data have no recent backup.',
+  headline: BACKUP_HEADLINES[found.kind] ?? 'Your data have no recent backup.',
   advice: `${sentence(found.consequence)}${mayInCloud('owner') ? '' : ' Tell an owner of the cloud.'}`,
   link: mayInCloud('owner') && { label: 'Open backups', href: href(['backups']) },
 });
