@@ -20,7 +20,8 @@ class VolumeFormatTest {
     @Test
     void aVolumeWithAttributesHasItsOwnFormatWhichALowerLevelRefuses() {
         Item item = itemOf("pack:attributes");
-        VolumeTransfer below = new VolumeTransfer(null, null, null, null, FormatLevel.at(FormatLevel.ATTRIBUTES - 1), null);
+        VolumeTransfer below =
+                new VolumeTransfer(null, null, null, null, FormatLevel.at(FormatLevel.ATTRIBUTES - 1), null, null);
 
         assertEquals(1, itemOf("pack").properties().path("format").asInt());
         assertEquals(2, item.properties().path("format").asInt());
@@ -31,6 +32,6 @@ class VolumeFormatTest {
         Volume volume = Volume.create(new UUID(1, 2), InstanceKey.parse("wiki/web/0"), new VolumeMount("data", "data", 100),
                 new Volume.Owner("red", 1, 1, 1), 0);
         Snapshot snapshot = Snapshot.of(0, Snapshot.Cause.STOP, new SnapshotRoot(reference, 1, 1), "", "");
-        return VolumeItems.itemOf(volume.append(snapshot), "");
+        return VolumeItems.itemOf(volume.append(snapshot), "", "");
     }
 }
