@@ -202,6 +202,11 @@ public record VolumeTransfer(ContainerItems containers, VolumeCatalog catalog, P
         if (Blocking.await(fabric.living(deployment)).isPresent()) {
             if (options.replace()) {
                 Blocking.await(inProject.setStopped(deployment, true));
+                // A node that has not heard of the stop would start the program again, on the restored volume.
+                if (Blocking.await(inProject.instances(Optional.of(deployment))).stream()
+                        .anyMatch(instance -> instance.key().equals(restored.instance()) && instance.node().isPresent())) {
+                    throw new BackupException(Reason.BUSY, restored.instance() + " is still stopping");
+                }
             }
         } else if (Blocking.await(fabric.restores().status(deployment)).taken()) {
             throw new BackupException(Reason.BUSY, "deployment '" + deployment + "' is still being removed");
