@@ -9,14 +9,17 @@ import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.kernel.config.Spelling;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Warns of settings that a package does not declare. They are set all the same, because a role may read any setting. */
+/**
+ * Warns of settings that a package does not declare. They are set all the same, because a role may read any setting. A role
+ * that declares none may have no place to do so, and gets a warning only for a name that looks like a key of its role.
+ */
 final class SettingWarnings {
 
     /** What is no setting, with the option of {@code deploy} that changes it. */
@@ -25,6 +28,9 @@ final class SettingWarnings {
 
     /** An executable jar has no place to declare the variables of its environment. */
     private static final Pattern VARIABLE = Pattern.compile("[A-Z][A-Z0-9_]*");
+
+    /** The web role of a package.json, or of a Procfile beside a Dockerfile, has these although nobody has declared them. */
+    private static final Set<String> GENERATED = Set.of("npm_package_name", "npm_package_version", "HOST");
 
     /** The cloud reads these itself, and says if they do not apply. */
     private static final Pattern OF_JAVA = Pattern.compile("(JAVA|CATALINA)_OPTS|(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS");
@@ -47,16 +53,14 @@ final class SettingWarnings {
         if (keys.isEmpty()) {
             return;
         }
-        Map<String, List<String>> roles;
+        PackageApi.DeclaredSettings packaged;
         try {
-            roles = new HashMap<>(admin.call(PackageApi.SETTINGS, new PackageApi.OfPackage(packageDigest.get())).roles());
+            packaged = admin.call(PackageApi.SETTINGS, new PackageApi.OfPackage(packageDigest.get()));
         } catch (AdminException | CliException unknown) {
             return;
         }
-        roles.put(Overrides.ALL_ROLES, roles.values().stream().flatMap(List::stream).distinct().sorted().toList());
-        for (Key key : keys.stream().distinct().filter(key -> roles.containsKey(key.role())).toList()) {
-            of(key, roles.get(key.role())).ifPresent(warning -> console.note("lazuli: warning: " + warning + hint(admin, key)));
-        }
+        keys.stream().distinct().flatMap(key -> of(key, packaged, () -> hint(admin, key)).stream())
+                .forEach(warning -> console.note("lazuli: warning: " + warning));
     }
 
     /** For a setting that is named like a key of {@code service.conf}. */
@@ -79,24 +83,30 @@ final class SettingWarnings {
         }
     }
 
-    private static Optional<String> of(Key key, List<String> declared) {
-        if (declared.contains(key.name()) || OF_JAVA.matcher(key.name()).matches()) {
+    /** @param keyHint may ask the cloud */
+    static Optional<String> of(Key key, PackageApi.DeclaredSettings packaged, Supplier<String> keyHint) {
+        boolean ofAll = key.role().equals(Overrides.ALL_ROLES);
+        List<String> roles = packaged.roles().keySet().stream().filter(role -> ofAll || role.equals(key.role())).toList();
+        List<String> known = roles.stream().flatMap(role -> packaged.roles().get(role).stream()).distinct().sorted().toList();
+        if (roles.isEmpty() || known.contains(key.name()) || OF_JAVA.matcher(key.name()).matches()) {
             return Optional.empty();
         }
-        boolean ofAll = key.role().equals(Overrides.ALL_ROLES);
-        String text = "the package declares no setting '" + key.name() + "'" + (ofAll ? "" : " for role '" + key.role() + "'")
-                + "; it is set all the same";
-        Optional<String> meant = Spelling.nearest(key.name(), declared);
-        if (meant.isPresent()) {
-            return Optional.of(text + Spelling.hint(meant));
-        }
+        List<String> declared = GENERATED.containsAll(known) ? List.of() : known;
         if (declared.isEmpty() && VARIABLE.matcher(key.name()).matches()) {
             return Optional.empty();
         }
-        return Optional.of(Spelling.nearest(key.name(), PROPERTIES.keySet())
-                .map(property -> text + "; to change the role's " + property + ", use 'deploy " + PROPERTIES.get(property)
-                        + "' or 'set NAME " + (ofAll ? "ROLE" : key.role()) + "." + property + "=VALUE'")
-                .orElse(text + (ofAll ? "; its roles declare " : "; the role declares ")
-                        + (declared.isEmpty() ? "none" : String.join(", ", declared))));
+        String ofRole = ofAll ? "" : " for role '" + key.role() + "'";
+        Optional<String> propertyHint = Spelling.nearest(key.name(), PROPERTIES.keySet())
+                .map(property -> "; to change the role's " + property + ", use 'deploy " + PROPERTIES.get(property)
+                        + "' or 'set NAME " + (ofAll ? "ROLE" : key.role()) + "." + property + "=VALUE'");
+        if (declared.isEmpty()) {
+            return Optional.of(propertyHint.orElse("") + keyHint.get()).filter(hints -> !hints.isEmpty())
+                    .map(hints -> "'" + key.name() + "' is stored as an ordinary setting" + ofRole + hints);
+        }
+        Optional<String> meant = Spelling.nearest(key.name(), declared);
+        return Optional.of("the package declares no setting '" + key.name() + "'" + ofRole + "; it is set all the same"
+                + (meant.isPresent() ? Spelling.hint(meant) : propertyHint.orElse(
+                        (ofAll ? "; its roles declare " : "; the role declares ") + String.join(", ", declared)))
+                + keyHint.get());
     }
 }
