@@ -11,7 +11,11 @@ public final class RoleFinder {
     /** Of a WAR that has no service.conf. */
     public static final String WAR_ROLES = "roles.web { kind = web, war = \".\" }\n";
 
-    static final String SERVICE_CONF = "service.conf";
+    /** It hides all other files that can give roles. */
+    public static final String SERVICE_CONF = "service.conf";
+
+    /** The files whose commands become roles if there is no service.conf. The first hides the second. */
+    public static final List<String> FILES_WITH_COMMANDS = List.of(Procfile.NAME, NodeProject.FILE);
 
     static final List<String> SERVICE_CONFS =
             List.of(JavaArchive.SERVICE_CONF, SERVICE_CONF, JavaArchive.BOOT_SERVICE_CONF, JavaArchive.WAR_SERVICE_CONF);
@@ -34,6 +38,13 @@ public final class RoleFinder {
     public static FoundRoles find(Tree tree, ProcfileRules rules) throws IOException, PackingException {
         Optional<FoundRoles> declared = declared(tree, rules);
         return declared.isPresent() ? declared.get() : site(tree);
+    }
+
+    /** {@link #SERVICE_CONF} or one of {@link #FILES_WITH_COMMANDS}, if a file at this path of a folder counts as that. */
+    public static Optional<String> roleFileAt(String path) {
+        return SERVICE_CONFS.contains(path) ? Optional.of(SERVICE_CONF)
+                : path.equalsIgnoreCase(Procfile.NAME) ? Optional.of(Procfile.NAME)
+                : Optional.of(path).filter(NodeProject.FILE::equals);
     }
 
     /** What goes before a built jar. */

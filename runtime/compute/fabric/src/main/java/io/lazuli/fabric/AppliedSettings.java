@@ -6,9 +6,9 @@ import io.lazuli.fabric.api.UpdateService.Source;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.ProgramVariables;
-import io.lazuli.host.packages.RoleManifest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,15 +27,16 @@ final class AppliedSettings {
         Map<String, String> spread = new HashMap<>();
         overrides.filter((role, property) -> role.equals(Overrides.ALL_ROLES)).values().forEach((key, value) -> {
             String property = key.substring(key.indexOf('.') + 1);
-            manifest.roles().stream().filter(role -> !isAddressOf(role, property.substring(property.indexOf('.') + 1)))
+            String name = property.substring(property.indexOf('.') + 1);
+            manifest.roles().stream().filter(role -> !isAddressOf(role.kind(), role.isolation(), role.options(), name))
                     .forEach(role -> spread.put(Overrides.key(role.name(), property), value));
         });
         return new Overrides(spread, true).and(overrides.filter((role, property) -> !role.equals(Overrides.ALL_ROLES)));
     }
 
     /** Most {@code .env} files have a {@code PORT}. A web program must listen where the cloud says. */
-    private static boolean isAddressOf(RoleManifest role, String name) {
-        return role.kind() == RoleKind.WEB && role.isolation() == Isolation.PROCESS && !role.options().hasOwnImage()
+    static boolean isAddressOf(RoleKind kind, Isolation isolation, RoleOptions options, String name) {
+        return kind == RoleKind.WEB && isolation == Isolation.PROCESS && !options.hasOwnImage()
                 && (ProgramVariables.PORTS.contains(name) || ProgramVariables.HOSTS.contains(name));
     }
 

@@ -146,7 +146,8 @@ final class ClusterUpdateService implements UpdateService {
 
     @Override
     public CompletionStage<Accepted> set(String name, Change change) {
-        return once(name, change, state -> update(state, Cause.SET, state.packageDigest(), change));
+        return once(name, change, state -> update(state, Cause.SET, state.packageDigest(), change)
+                .thenApply(accepted -> accepted.warning(IneffectiveSettings.ofBuilds(state, change))));
     }
 
     @Override
@@ -348,6 +349,7 @@ final class ClusterUpdateService implements UpdateService {
     CompletionStage<Accepted> start(
             DeploymentState state, Cause cause, String digest, UnaryOperator<Overrides> basis, Change change, int dataOfVersion) {
         return currentOverrides(state).thenCompose(current -> prepare(state, cause, digest, basis.apply(current), change)
+                .thenCompose(checked -> checkHiddenSite(state, cause, checked))
                 .thenCompose(checked -> admitImages(state, checked))
                 .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature())
                         .thenCompose(level -> preflight(state, cause, checked, change))
@@ -356,10 +358,23 @@ final class ClusterUpdateService implements UpdateService {
                         .thenCompose(warnings -> databases.bind(state, cause, checked, change.createDatabases()).thenCompose(
                                 bound -> despiteNote(state, known ->
                                         begin(known, cause, bound.pinned(), current, change, dataOfVersion))
+                                        .thenApply(accepted -> accepted.warning(cause == Cause.STAGE ? List.of()
+                                                : RemovedRoles.warnings(state.name(), state.roles(), current, checked.roles())))
                                         .thenApply(accepted -> accepted.warning(warnings).warning(bound.warnings())
                                                 .warning(VolumeAdmission.warnings(state.roles(), checked.roles()))
                                                 .warning(cause == Cause.STAGE ? List.of()
                                                         : NetworkChanges.warnings(state.roles(), checked.roles())))))));
+    }
+
+    private CompletionStage<DeployablePackage> checkHiddenSite(DeploymentState state, Cause cause, DeployablePackage checked) {
+        if (cause != Cause.DEPLOY || !HiddenSiteCheck.applies(state.current().spec(), checked.roles())) {
+            return CompletableFuture.completedStage(checked);
+        }
+        return manifest(state.packageDigest()).thenCompose(packaged -> explained(packages.roleFiles(state.packageDigest()))
+                .thenCombine(explained(packages.roleFiles(checked.digest())), (currentFiles, nextFiles) -> {
+                    HiddenSiteCheck.check(state.name(), packaged.roles(), currentFiles, checked.roles(), nextFiles);
+                    return checked;
+                }));
     }
 
     /** Also where a key that is set by hand hides the stricter sign-in of a new package. */
@@ -419,12 +434,13 @@ final class ClusterUpdateService implements UpdateService {
         List<String> paused = RoleValues.pausedRules(state.name(), checked.spec(), change);
         List<String> idle = cause == Cause.SET && change.unset().isEmpty() && !change.reset() ? List.of()
                 : ProcfileCounts.warnings(state.name(), state.current().spec(), checked.spec());
+        List<String> overridden = IneffectiveSettings.overridden(checked.roles(), change);
         Optional<VersionSpec> running = state.phase() == Phase.ACTIVE ? Optional.of(state.current().spec()) : Optional.empty();
         return cause == Cause.ROLLBACK ? CompletableFuture.completedStage(paused)
                 : actors.preflight().check(checked.spec(), running, () -> actors.hasSandbox(state))
                         .thenCombine(volumes.checkSizes(state, checked.roles()), (warnings, fit) -> warnings)
                         .thenCombine(actors.networkWarnings(state, checked.roles()),
-                                (warnings, ofNetwork) -> Stream.of(warnings, paused, ofNetwork, idle)
+                                (warnings, ofNetwork) -> Stream.of(warnings, paused, ofNetwork, idle, overridden)
                                         .flatMap(List::stream).toList());
     }
 

@@ -23,7 +23,6 @@ final class LossAdvice {
     private static final int MAX_PATHS_PER_ROLE = 30;
     private static final int MAX_NAME_CHARS = 40;
     private static final Pattern REFUSED_IN_FLAG = Pattern.compile("[,:=$*\\\\]|^ | $");
-    private static final Pattern SAFE_IN_SHELL = Pattern.compile("[\\w./=-]+");
 
     private final String role;
     private final Optional<RoleSpec> next;
@@ -87,7 +86,6 @@ final class LossAdvice {
         for (int number = 2; !takenNames.add(name); number++) {
             name = stem + "-" + number;
         }
-        String argument = (onlyRole ? "" : role + ".") + name + (name.equals(path) ? "" : "=" + path);
-        return SAFE_IN_SHELL.matcher(argument).matches() ? argument : "'" + argument.replace("'", "'\\''") + "'";
+        return ShellWords.quote((onlyRole ? "" : role + ".") + name + (name.equals(path) ? "" : "=" + path));
     }
 }

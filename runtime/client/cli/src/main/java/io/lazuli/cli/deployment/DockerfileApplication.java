@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 /** A folder whose Dockerfile the cloud builds. The image runs the roles that the folder declares, or else one role. */
 final class DockerfileApplication implements ImageApplication {
 
-    static final String IMAGE = "dockerfile";
+    static final String IMAGE = ImageLock.OF_FOLDER;
 
     private static final String REFERENCE = ImageLock.builtReference(IMAGE);
     /** Of an image that exposes several ports or none, in the order of preference. */

@@ -44,6 +44,9 @@ abstract class UpdateCommand extends CloudCommand {
     @Spec
     private CommandSpec spec;
 
+    /** What the cloud has warned of when it took the change; null if there is nothing. */
+    private List<String> warnings;
+
     final boolean printsJson() {
         return json;
     }
@@ -71,6 +74,7 @@ abstract class UpdateCommand extends CloudCommand {
 
     /** @param accepted the cloud's answer to the change */
     final int follow(AdminClient admin, String name, Accepted accepted) {
+        warnings = accepted.warnings();
         Console told = told();
         int version = accepted.version();
         String effect = accepted.effect();
@@ -97,6 +101,9 @@ abstract class UpdateCommand extends CloudCommand {
     private void succeed(AdminClient admin, String name) {
         if (json) {
             ObjectNode shown = patiently(() -> admin.ask(DeploymentApi.SHOW, new OfDeployment(name))).json().deepCopy();
+            if (warnings != null) {
+                warnings.forEach(shown.putArray("warnings")::add);
+            }
             printJson(shown.setAll(conclude(console().besideResults())));
         } else {
             conclude(console());

@@ -12,6 +12,7 @@ import io.lazuli.host.packages.PackageSource;
 import io.lazuli.host.packages.PackageSource.Stored;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.host.packages.RoleQuantities;
+import io.lazuli.host.site.PackageRoleFiles;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.FileDigest;
@@ -32,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -221,6 +223,11 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
     public CompletionStage<PageContent> page(PageFile file) {
         String digest = file.packageDigest();
         return retrying(lookUps, () -> RolePackage.page(new StoredZip(this, digest, lengthBytes(digest)), file));
+    }
+
+    @Override
+    public CompletionStage<Set<String>> roleFiles(String digest) {
+        return retrying(lookUps, () -> PackageRoleFiles.of(new StoredZip(this, digest, lengthBytes(digest))));
     }
 
     private interface FileUse<T> {

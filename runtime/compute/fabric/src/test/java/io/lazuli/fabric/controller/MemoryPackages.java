@@ -80,6 +80,11 @@ public final class MemoryPackages implements PackageSource {
     }
 
     @Override
+    public CompletionStage<Set<String>> roleFiles(String digest) {
+        return CompletableFuture.completedStage(Set.of());
+    }
+
+    @Override
     public CompletionStage<List<Stored>> list() {
         return CompletableFuture.completedStage(stored.stream().map(this::listed).toList());
     }

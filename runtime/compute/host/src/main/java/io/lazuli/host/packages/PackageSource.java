@@ -6,6 +6,7 @@ import io.lazuli.host.PageFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** The cloud's role packages, by their digest. Every call ends by itself, also if the storage does not answer. */
@@ -37,6 +38,9 @@ public interface PackageSource extends PackageFetcher {
 
     /** Reads a page without fetching its package. Fails with {@link InvalidPackageException} if it is missing or too large. */
     CompletionStage<PageContent> page(PageFile file);
+
+    /** Which of the files that can give a folder its roles it has, as {@code RoleFinder.roleFileAt} names them. */
+    CompletionStage<Set<String>> roleFiles(String digest);
 
     /** All that may be deleted if nobody needs it. */
     CompletionStage<List<Stored>> list();
