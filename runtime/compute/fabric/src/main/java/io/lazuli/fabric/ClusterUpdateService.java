@@ -6,6 +6,7 @@ import io.lazuli.api.Permission;
 import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.fabric.api.BuildChange;
 import io.lazuli.fabric.api.BuildInputs;
+import io.lazuli.fabric.api.EndingCommand;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
@@ -241,6 +242,20 @@ final class ClusterUpdateService implements UpdateService {
                                     change.requestId(), state.revision(), cause, pinned.spec(), current, change.policy())))
                     .thenCompose(start -> actors.unsavedSurvey().of(ReplacedPrograms.of(state, start), start.target().roles()));
         });
+    }
+
+    @Override
+    public CompletionStage<ConfigApi.Losses> commandLosses(String name, EndingCommand command, boolean quick) {
+        return anyState(name).thenCompose(state -> lossesOfCommands().of(state, command, quick));
+    }
+
+    @Override
+    public CompletionStage<ConfigApi.Losses> nodeLosses(String node, boolean quick) {
+        return FabricAsking.answering(() -> lossesOfCommands().ofNode(node, quick));
+    }
+
+    private CommandLosses lossesOfCommands() {
+        return new CommandLosses(actors, switches(), settings.maxInstancesPerRole());
     }
 
     @Override

@@ -8,29 +8,57 @@ import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.FormatLevel;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.receptionist.Receptionist;
 
-/** Asks the nodes which files an update would delete. */
+/** Asks the nodes which files would be deleted with some programs. */
 record UnsavedSurvey(ActorSystem<?> system, FormatLevel level) {
 
-    private static final Duration TIMEOUT = UnsavedFiles.SEARCH_TIMEOUT.plusSeconds(1);
+    /** Long enough for a whole search. */
+    static final Duration TIMEOUT = UnsavedFiles.SEARCH_TIMEOUT.plusSeconds(1);
+    /** For a command that only warns, and must not be held up. Most searches take a small part of it. */
+    static final Duration QUICK_TIMEOUT = Duration.ofMillis(1_500);
+
+    /** @param partial whether a program may have files that are not among the findings */
+    record Result(List<UnsavedSearch.Finding> findings, boolean partial) {}
 
     /** @param next the roles after the update */
     CompletionStage<ConfigApi.Losses> of(List<UnsavedSearch.Replaced> copies, List<RoleSpec> next) {
+        return search(copies, TIMEOUT)
+                .thenApply(result -> new ConfigApi.Losses(LossAdvice.of(result.findings(), next), result.partial()));
+    }
+
+    /** It ends as soon as each copy has its finding, so a silent node delays only the checks of what may run there. */
+    CompletionStage<Result> search(List<UnsavedSearch.Replaced> copies, Duration timeout) {
         if (copies.isEmpty() || !level.hasReached(FormatLevel.VOLUMES)) {
-            return CompletableFuture.completedStage(ConfigApi.Losses.NONE);
+            return CompletableFuture.completedStage(new Result(List.of(), !copies.isEmpty()));
         }
-        return Asking.<UnsavedSearch.Request, UnsavedSearch.Reply>askAll(
-                UnsavedSearch.SERVICE_KEY, replyTo -> new UnsavedSearch.Request(copies, replyTo), TIMEOUT, system)
-                .thenApply(replies -> {
-                    List<UnsavedSearch.Finding> findings =
-                            replies.stream().flatMap(Optional::stream).flatMap(reply -> reply.findings().stream()).toList();
-                    boolean heard = findings.size() >= copies.size() || replies.stream().allMatch(Optional::isPresent);
-                    return new ConfigApi.Losses(
-                            LossAdvice.of(findings, next), !heard || findings.stream().anyMatch(one -> !one.complete()));
-                });
+        return Asking.<Receptionist.Command, Receptionist.Listing>ask(
+                system.receptionist(), replyTo -> Receptionist.find(UnsavedSearch.SERVICE_KEY, replyTo), timeout, system)
+                .thenCompose(listing -> ask(listing, copies, timeout));
+    }
+
+    private CompletionStage<Result> ask(Receptionist.Listing listing, List<UnsavedSearch.Replaced> copies, Duration timeout) {
+        Set<ActorRef<UnsavedSearch.Request>> reachable = listing.getServiceInstances(UnsavedSearch.SERVICE_KEY);
+        boolean allReachable = reachable.size() == listing.getAllServiceInstances(UnsavedSearch.SERVICE_KEY).size();
+        Queue<UnsavedSearch.Finding> findings = new ConcurrentLinkedQueue<>();
+        CompletableFuture<Boolean> allFound = new CompletableFuture<>();
+        CompletableFuture<Boolean> allHeard = CompletableFuture.allOf(reachable.stream()
+                .map(node -> Asking.<UnsavedSearch.Request, UnsavedSearch.Reply>ask(
+                        node, replyTo -> new UnsavedSearch.Request(copies, replyTo), timeout, system).thenAccept(reply -> {
+                            findings.addAll(reply.findings());
+                            if (findings.size() >= copies.size()) {
+                                allFound.complete(true);
+                            }
+                        }))
+                .toArray(CompletableFuture<?>[]::new)).handle((done, silence) -> silence == null && allReachable);
+        return allFound.applyToEither(allHeard, heard -> new Result(
+                List.copyOf(findings), !heard || findings.stream().anyMatch(finding -> !finding.complete())));
     }
 }

@@ -25,8 +25,8 @@ import io.lazuli.kernel.Failures;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Switches to a version that a deployment has or had: by a rollback, by a swap, or by cancelling an update. Keeps no state. */
@@ -35,8 +35,7 @@ record VersionSwitches(ClusterUpdateService updates, FabricActors actors, Volume
     CompletionStage<Accepted> rollBack(DeploymentState state, int version, Change change) {
         String name = state.name();
         // Whoever repeats an interrupted rollback does not want the bad version back.
-        boolean repeated = version == 0 && state.update()
-                .filter(update -> update.cause() == Cause.ROLLBACK && update.stage() == UpdateStage.ROLLING).isPresent();
+        boolean repeated = isRepeated(state, version);
         if (change.withData() && state.update().isPresent() && (version == state.versions().number()
                 || state.versions().history().getLast().dataOfVersion() == 0 || (version == 0 && !repeated))) {
             throw EarlierData.refused("an update of '" + name + "' is under way, and cancelling it returns no data");
@@ -44,26 +43,94 @@ record VersionSwitches(ClusterUpdateService updates, FabricActors actors, Volume
         if (repeated) {
             return updates.resume(name);
         }
-        if (state.update().isPresent() && (version == 0 || version == state.versions().number())) {
+        if (cancels(state, version)) {
             return cancel(state, change);
         }
-        HistoryEntry earlier = state.versions().history().reversed().stream().filter(HistoryEntry::wasLive)
+        HistoryEntry earlier = earlier(state, version);
+        return updates.currentOverrides(state)
+                .thenCompose(current -> returnTo(state, earlier, basis(state, earlier, current), change));
+    }
+
+    /** The request that {@link #rollBack} would send, as far as it decides which instances end. */
+    CompletionStage<DeploymentRequest> previewRollBack(DeploymentState state, int version, Change change) {
+        if (cancels(state, version)) {
+            return CompletableFuture.completedStage(
+                    isRepeated(state, version) ? new DeploymentRequest.Get() : cancellation(state, change));
+        }
+        HistoryEntry earlier = earlier(state, version);
+        return updates.currentOverrides(state).thenCompose(current -> {
+            Overrides basis = basis(state, earlier, current);
+            return updates.prepare(state, Cause.ROLLBACK, earlier.packageDigest(), basis, change)
+                    .thenApply(target -> basis.and(lostSignIns(state, target.roles(), change).keeping())
+                            .and(new KeptVolumes(state.roles(), target.roles()).keeping()))
+                    .thenCompose(overrides -> updates.prepare(state, Cause.ROLLBACK, earlier.packageDigest(), overrides, change))
+                    .thenCombine(databases.of(state),
+                            (target, own) -> target.withDatabases(DatabasePins.newest(target.databases(), own)))
+                    .thenApply(target -> new DeploymentRequest.StartUpdate(change.requestId(), state.revision(), Cause.ROLLBACK,
+                            target.spec(), current, change.policy(), change.withData() ? earlier.version() : 0,
+                            BuildChange.NONE));
+        });
+    }
+
+    /** As {@link #previewRollBack}. A swap that keeps a sign-in ends the instances of both versions, as a stop does. */
+    static DeploymentRequest previewSwap(DeploymentState state, Change change) {
+        if (isSwapping(state)) {
+            return cancellation(state, change);
+        }
+        if (state.update().isEmpty() && state.versions().staged().isEmpty()) {
+            throw nothingStaged(state.name());
+        }
+        Version staged = state.versions().staged().orElse(state.current());
+        return lostSignIns(state, staged.roles(), change).opensAny() ? new DeploymentRequest.SetStopped(true)
+                : new DeploymentRequest.Swap(change.requestId(), staged.number(), change.policy());
+    }
+
+    private static boolean isRepeated(DeploymentState state, int version) {
+        return version == 0 && state.update()
+                .filter(update -> update.cause() == Cause.ROLLBACK && update.stage() == UpdateStage.ROLLING).isPresent();
+    }
+
+    private static boolean cancels(DeploymentState state, int version) {
+        return state.update().isPresent() && (version == 0 || version == state.versions().number());
+    }
+
+    private static boolean isSwapping(DeploymentState state) {
+        return state.update().filter(one -> one.cause() == Cause.SWAP && one.stage() != UpdateStage.REVERTING).isPresent();
+    }
+
+    private static DeploymentRequest cancellation(DeploymentState state, Change change) {
+        return new DeploymentRequest.CancelUpdate(change.requestId(), state.update().orElseThrow().target().number());
+    }
+
+    private static SignInChanges lostSignIns(DeploymentState state, List<RoleSpec> next, Change change) {
+        return new SignInChanges(change.weakenSignIn() ? List.of() : state.roles(), next);
+    }
+
+    private static FabricException nothingStaged(String name) {
+        return new FabricException(FabricErrorCode.VERSION_NOT_FOUND,
+                "'" + name + "' has no staged version; 'lazuli deploy FILE --name " + name + " --staged' makes one");
+    }
+
+    private static HistoryEntry earlier(DeploymentState state, int version) {
+        String name = state.name();
+        return state.versions().history().reversed().stream().filter(HistoryEntry::wasLive)
                 .filter(entry -> entry.version() == (version == 0 ? state.versions().previous() : version))
                 .findFirst().orElseThrow(() -> new FabricException(FabricErrorCode.VERSION_NOT_FOUND, "'" + name + "' has no "
                         + (version == 0 ? "earlier version" : "version " + version) + " that was live; 'lazuli history "
                         + name + "' lists the versions"));
+    }
+
+    private static Overrides basis(DeploymentState state, HistoryEntry earlier, Overrides current) {
         Overrides restored = earlier.overrides()
                 .filter((role, property) -> !property.equals(Overrides.INSTANCES) || state.current().role(role).isEmpty());
-        UnaryOperator<Overrides> basis =
-                current -> restored.complete() ? restored.and(Overrides.ofCounts(current.counts())) : current;
-        return updates.currentOverrides(state).thenCompose(current -> returnTo(state, earlier, basis.apply(current), change));
+        return restored.complete() ? restored.and(Overrides.ofCounts(current.counts())) : current;
     }
 
     private CompletionStage<Accepted> returnTo(DeploymentState state, HistoryEntry earlier, Overrides basis, Change change) {
         String digest = earlier.packageDigest();
         int version = earlier.version();
         return updates.prepare(state, Cause.ROLLBACK, digest, basis, change).thenCompose(target -> {
-            SignInChanges lost = new SignInChanges(change.weakenSignIn() ? List.of() : state.roles(), target.roles());
+            SignInChanges lost = lostSignIns(state, target.roles(), change);
             KeptVolumes kept = new KeptVolumes(state.roles(), target.roles());
             Overrides overrides = basis.and(lost.keeping()).and(kept.keeping());
             return volumes.ofRollback(state, version, target.roles(), change.withData()).thenCompose(ofData ->
@@ -105,13 +172,12 @@ record VersionSwitches(ClusterUpdateService updates, FabricActors actors, Volume
     CompletionStage<Accepted> swap(DeploymentState state, Change change) {
         String name = state.name();
         Optional<Update> update = state.update();
-        if (update.filter(one -> one.cause() == Cause.SWAP && one.stage() != UpdateStage.REVERTING).isPresent()) {
+        if (isSwapping(state)) {
             return requireStagedReady(state).thenCompose(ready -> cancel(state, change));
         }
         int staged = state.versions().staged().map(Version::number).orElse(0);
         if (staged == 0 && update.isEmpty()) {
-            throw new FabricException(FabricErrorCode.VERSION_NOT_FOUND,
-                    "'" + name + "' has no staged version; 'lazuli deploy FILE --name " + name + " --staged' makes one");
+            throw nothingStaged(name);
         }
         List<String> lostLogins = databases.checkSwap(state);
         DeploymentRequest swap = new DeploymentRequest.Swap(change.requestId(), staged, change.policy());
@@ -120,7 +186,8 @@ record VersionSwitches(ClusterUpdateService updates, FabricActors actors, Volume
         return requireStagedReady(state).thenCompose(ready -> lost.opensAny() && !change.weakenSignIn()
                 ? replaceKeepingSignIn(state, state.versions().staged().orElseThrow(), lost, change)
                 : updates.ask(name, swap, change).thenApply(accepted -> accepted.warning(lost.warnings()).warning(lostLogins)
-                        .warning(NetworkChanges.warnings(state.roles(), next))));
+                        .warning(NetworkChanges.warnings(state.roles(), next))
+                        .warning(RemovedRoles.warnings(name, state.roles(), state.current().overrides(), next))));
     }
 
     /** One Ready instance of each role is enough: a dead node must not stand in the way back. */
@@ -148,8 +215,10 @@ record VersionSwitches(ClusterUpdateService updates, FabricActors actors, Volume
             throw new FabricException(FabricErrorCode.UPDATE_CONFLICT, "without the update to version " + version + ", "
                     + lost.clauses().collect(Collectors.joining(", and ")) + "; add --weaken-sign-in to cancel it all the same");
         }
-        return actors.change(state.name(), new DeploymentRequest.CancelUpdate(change.requestId(), version))
+        return actors.change(state.name(), cancellation(state, change))
                 .thenApply(changed -> new Accepted(Effect.CANCELLING, version, lost.warnings())
+                        .warning(RemovedRoles.warnings(state.name(), serves ? update.target().roles() : List.of(),
+                                update.target().overrides(), state.roles()))
                         .warning(NetworkChanges.warnings(serves ? update.target().roles() : List.of(), state.roles()))
                         .warning(VolumeAdmission.warnings(serves ? update.target().roles() : List.of(), state.roles())))
                 .thenCompose(accepted -> volumes.ofUndone(state, version)

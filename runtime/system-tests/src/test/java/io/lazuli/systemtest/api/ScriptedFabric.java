@@ -145,6 +145,10 @@ record ScriptedFabric(Script script) {
                         new UpdateService.Difference("web.memory", Optional.empty(), Optional.of("512"), true))));
         replies.put("settableKeys", List.of("health"));
         replies.put("losses", new ConfigApi.Losses(List.of(new ConfigApi.Loss("web", "data/", "--volume data keeps it")), false));
+        replies.put("commandLosses",
+                new ConfigApi.Losses(List.of(new ConfigApi.Loss("web", "data/", "--volume data keeps it")), false,
+                        List.of("web/1")));
+        replies.put("nodeLosses", new ConfigApi.Losses(List.of(), true));
         replies.put("followRule", accepted);
         replies.put("config", (Reply) given -> !given[0].equals("scaled") ? config
                 : new UpdateService.Config(2, List.of(), Map.of(), Map.of("web", Map.of("scale.cpu-percent", "50"))));

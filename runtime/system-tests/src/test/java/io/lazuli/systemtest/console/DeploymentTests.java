@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
+import io.lazuli.testing.Await;
 import io.lazuli.testsupport.TestSeed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -166,6 +168,32 @@ abstract class DeploymentTests extends ConsoleTests {
         dialogButton("Remove").click();
         assertThat(heading()).hasText("Deployments");
         assertEquals(List.of(), api("GET", "/deployments", null).findValuesAsText("name").stream().filter(NAME::equals).toList());
+    }
+
+    @Test
+    void dialogsNameTheFilesAndRolesThatGo(@TempDir Path folder) throws IOException {
+        Map<String, String> token = Map.of("LAZULI_ADMIN_TOKEN", TOKEN);
+        Path procfile = Files.writeString(folder.resolve("Procfile"), "idle: sleep 3600\n");
+        cloud.command(token, "deploy", folder.toString(), "--name=notes", "--min-ready=0");
+        Files.writeString(procfile, "idle: sleep 3600\npages: echo a > notes.db; echo written; exec sleep 3600\n");
+        cloud.command(token, "deploy", folder.toString(), "--name=notes", "--min-ready=0", "--set=pages.TITLE=my notes");
+        Await.until("it has written", () -> cloud.command(token, "logs", "notes/pages/0").text().contains("written"));
+        open("/deployments/notes");
+        for (String action : List.of("Restart notes", "Restart pages/0", "Stop")) {
+            button(action).click();
+            assertThat(dialog()).containsText("pages: notes.db");
+            dialogButton("Cancel").click();
+        }
+        button("Scale pages").click();
+        dialog().getByLabel("Instances").fill("0");
+        assertThat(dialog()).containsText("pages: notes.db");
+        dialogButton("Cancel").click();
+        link("History").click();
+        button("Roll back to version 1").click();
+        assertThat(dialog()).containsText("pages: notes.db");
+        dialogButton("Roll back").click();
+        assertThat(page.locator("dialog pre")).hasText("lazuli set notes 'pages.TITLE=my notes'");
+        cloud.command(token, "rm", "notes");
     }
 
     @Test

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
@@ -11,6 +13,8 @@ import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -22,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 class DeletedFilesTest {
 
+    private static final String FLAG = "--fail-on-loss";
     private static final String WRITE = """
             mkdir -p data/pages __pycache__
             echo a | tee data/pages/start db.sqlite3 __pycache__/a app.pid
@@ -58,6 +63,42 @@ class DeletedFilesTest {
             cloud.command("rm", "other");
             Await.until("each end has its event", () ->
                     cloud.command("events").text().lines().filter(line -> line.contains("outside volumes")).count() == 3);
+        }
+    }
+
+    @Test
+    void everyCommandThatEndsInstancesNamesTheirFilesAndRefusesWithTheFlag() throws IOException {
+        Files.writeString(app.resolve("Procfile"), "pages: sh write.sh\nidle: sleep 3600\n");
+        Files.writeString(app.resolve("write.sh"), "echo a > own-${LAZULI_INSTANCE_ID##*/}.db\n" + WRITE);
+        try (TestCloud cloud = TestCloud.start(1, "lazuli.store.max-groups = 1")) {
+            cloud.command("deploy", app.toString(), "--name=wiki", "--min-ready=0", "--count=pages=2", FLAG);
+            awaitLog(cloud, "written .");
+            cloud.command("set", "wiki", "pages.WORD=two", "--min-ready=0");
+            awaitLog(cloud, "written two.");
+            Await.until("both have written", () -> cloud.command("logs", "wiki/pages/1").text().contains("written two."));
+
+            JsonNode before = cloud.command("history", "wiki", "--json").json();
+            for (String command : List.of("restart wiki", "restart wiki/pages", "restart wiki/pages/1", "rollback wiki",
+                    "stop wiki", "scale wiki pages=1", "set wiki pages.WORD=three",
+                    "deploy " + app + " --name=wiki --set=WORD=four --reset", "rm wiki", "node drain node-1")) {
+                Output refused = cloud.run(Map.of(), (command + " " + FLAG).split(" "));
+                assertEquals(1, refused.status(), command);
+                assertTrue(refused.error().contains("nothing was changed") && refused.error().contains("pages: own-1.db ("),
+                        command + ": " + refused.error());
+            }
+            assertEquals(before, cloud.command("history", "wiki", "--json").json());
+
+            assertSilent(cloud.command("restart", "wiki/idle", "--min-ready=0", FLAG));
+            assertSilent(cloud.command("scale", "wiki", "pages=2", "idle=0", FLAG));
+            String scaled = cloud.command("scale", "wiki", "pages=1").error();
+            assertTrue(scaled.contains("what pages/1 of wiki has written") && scaled.contains("own-1.db"), scaled);
+            assertFalse(scaled.contains("own-0.db"), scaled);
+            for (String command : List.of("rollback wiki --to=1 --min-ready=0", "restart wiki --min-ready=0", "stop wiki")) {
+                Await.until("it has written", () -> cloud.admin().call(ConfigApi.COMMAND_LOSSES,
+                        ConfigApi.EndingCommand.of("wiki", "stop")).losses().size() == 3);
+                String error = cloud.command(command.split(" ")).error();
+                assertTrue(error.contains("  pages: data/ (--volume pages.data keeps it)\n"), command + ": " + error);
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import io.lazuli.api.Named;
 import io.lazuli.api.Nullable;
 import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
+import io.lazuli.api.Range;
 import io.lazuli.api.Reveals;
 import io.lazuli.api.Target;
 import io.lazuli.api.fabric.UpdateApi.Change;
@@ -50,6 +51,14 @@ public final class ConfigApi {
             "/deployments/{name}/losses", Permission.OPERATE, Compare.class, Losses.class,
             "Lists what programs have written outside volumes, and an update would delete; the package is optional")
             .changingNothing().on(Target.DEPLOYMENT);
+    /** An earlier release would ignore further parameters of {@link #LOSSES}, and report no loss. */
+    public static final Endpoint<EndingCommand, Losses> COMMAND_LOSSES = Endpoint.post(
+            "/deployments/{name}/commands/{command}/losses", Permission.OPERATE, EndingCommand.class, Losses.class,
+            "Lists what programs have written outside volumes, and a command such as restart or stop would delete")
+            .changingNothing().on(Target.DEPLOYMENT);
+    public static final Endpoint<NodeDrain, Losses> NODE_LOSSES = Endpoint.post(
+            "/nodes/{node}/losses", Permission.OPERATE, NodeDrain.class, Losses.class,
+            "Lists what the programs of a node have written outside volumes, and a drain would delete").changingNothing();
 
     public static final Endpoint<Empty, SettableKeys> KEYS = Endpoint.get(
             "/role-keys", Permission.OPERATE, Empty.class, SettableKeys.class,
@@ -107,10 +116,70 @@ public final class ConfigApi {
             @InQuery Change change,
             @InBody(optional = true) Settings body) {}
 
-    /** @param partial whether a node has not answered, or has searched only a part of the files */
-    public record Losses(List<Loss> losses, boolean partial) {
+    /** A command that ends instances. A client leaves null what does not belong to it. */
+    public record EndingCommand(
+            @InPath @Named(Name.DEPLOYMENT) String name,
+            @InPath("restart, stop, rm, scale, rollback, swap, or discard for the staged version") String command,
+            @InQuery("Of a restart; all if it is not given") @Named(Name.ROLE) String role,
+            @InQuery("Of a restart of one instance") @Range Integer index,
+            @InQuery(value = "Of scale: role=number", name = "count") List<String> counts,
+            @InQuery(value = "Of a rollback; 0 for the one before", fallback = "0") @Range Integer version,
+            @InQuery("Of a rollback or a swap") Boolean weakenSignIn,
+            @InQuery("Of a rollback") Boolean withData,
+            @InQuery(value = "Whether it waits only 1.5 s for the nodes, and not 3 s", fallback = "false") Boolean quick) {
+
+        /** One without parameters. */
+        public static EndingCommand of(String name, String command) {
+            return new EndingCommand(name, command, null, null, null, null, null, null, null);
+        }
+
+        /** Role and index may be null. */
+        public static EndingCommand restart(String name, String role, Integer index) {
+            return new EndingCommand(name, "restart", role, index, null, null, null, null, null);
+        }
+
+        /** @param counts of instances, by role */
+        public static EndingCommand scale(String name, Map<String, Integer> counts) {
+            return new EndingCommand(name, "scale", null, null,
+                    counts.entrySet().stream().map(count -> count.getKey() + "=" + count.getValue()).toList(),
+                    null, null, null, null);
+        }
+
+        public static EndingCommand rollBack(UpdateApi.RollBack request) {
+            return new EndingCommand(
+                    request.name(), "rollback", null, null, null, request.version(), request.weakenSignIn(),
+                    request.withData(), null);
+        }
+
+        public static EndingCommand swap(UpdateApi.Swap request) {
+            return new EndingCommand(request.name(), "swap", null, null, null, null, request.weakenSignIn(), null, null);
+        }
+
+        public EndingCommand withQuick(boolean wanted) {
+            return new EndingCommand(name, command, role, index, counts, version, weakenSignIn, withData, wanted);
+        }
+    }
+
+    public record NodeDrain(
+            @InPath String node,
+            @InQuery(value = "Whether it waits only 1.5 s for the nodes, and not 3 s", fallback = "false") Boolean quick) {}
+
+    /**
+     * @param partial whether a node has not answered, or has searched only a part of the files
+     * @param instances that have written the files, each as {@code role/index}; absent for an update, and if there are none.
+     *     For a node, these and the roles begin with {@code deployment/}
+     */
+    public record Losses(List<Loss> losses, boolean partial, @Omittable List<String> instances) {
 
         public static final Losses NONE = new Losses(List.of(), false);
+
+        public Losses {
+            instances = instances == null || instances.isEmpty() ? null : List.copyOf(instances);
+        }
+
+        public Losses(List<Loss> losses, boolean partial) {
+            this(losses, partial, null);
+        }
     }
 
     /**

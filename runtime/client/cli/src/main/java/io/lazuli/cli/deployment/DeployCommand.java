@@ -143,8 +143,9 @@ public final class DeployCommand extends UpdateCommand {
             built = application.runBuild(given, told());
             target = application.images().map(ImageDeployment::target).orElse(planned.target());
             SettingWarnings.print(admin, console(), built::digest, overrides.settingKeys());
-            checkLosses(admin, target, application.label(), built.digest(), given);
+            // During an update the cloud would refuse this one, so the check would find nothing.
             BuildGuard.awaitUpdate(admin, console(), deployment);
+            checkLosses(admin, target, application.label(), built.digest(), given);
         } catch (AdminException | CliException e) {
             setup.ifPresent(Setup::abandon);
             throw e;
@@ -165,7 +166,9 @@ public final class DeployCommand extends UpdateCommand {
     private void checkLosses(AdminClient admin, DefaultName target, String label, String digest, Overrides given) {
         if (target.guessed()) {
             refuseToReplace(admin, target.name(), label);
-        } else if (!staged) {
+        } else if (staged) {
+            lossCheck.runForStaging(admin, console(), target.name());
+        } else {
             lossCheck.run(admin, console(), target.name(), digest, given);
         }
     }

@@ -2,21 +2,18 @@ package io.lazuli.cli.deployment;
 
 import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.Keyboard;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Names the files that an update would delete with its programs, and gives a person at a terminal time to stop it. */
 final class LossCheck {
 
-    /** The cloud waits 3 s for a silent node, and may have to read the package first. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(8);
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
     private static final String INCOMPLETE = "lazuli: warning: not all files of the running programs could be checked; "
             + "an update deletes those outside volumes";
@@ -25,22 +22,17 @@ final class LossCheck {
             description = "Do not wait before files that programs wrote outside volumes are deleted. Only a terminal waits.")
     private boolean yes;
 
+    @Mixin
+    private LossGuard guard;
+
     /** @param digest null if the package stays */
     void run(AdminClient admin, Console console, String name, String digest, Overrides given) {
-        ConfigApi.Losses found;
-        try {
-            found = admin.impatient(TIMEOUT).call(
-                    ConfigApi.LOSSES, new ConfigApi.Compare(name, digest, given.changeWith(List.of()), given.body()));
-        } catch (AdminException | CliException e) {
-            // An earlier release lacks the route. The change itself meets any other refusal again, and explains it.
-            if (!(e instanceof AdminException refusal) || refusal.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
-                console.note(INCOMPLETE);
-            }
-            return;
-        }
+        ConfigApi.Losses found = guard.ask(admin.impatient(LossGuard.TIMEOUT),
+                ConfigApi.LOSSES, new ConfigApi.Compare(name, digest, given.changeWith(List.of()), given.body()));
+        guard.refuseIfAsked(found, "the programs of " + name + " have", "");
         if (!found.losses().isEmpty()) {
             console.note("lazuli: warning: this update deletes what the programs of " + name + " have written outside volumes:");
-            found.losses().forEach(loss -> console.note("  " + loss.role() + ": " + loss.path() + " (" + loss.remedy() + ")"));
+            LossGuard.linesOf(found).forEach(console::note);
         }
         if (found.partial()) {
             console.note(INCOMPLETE);
@@ -53,6 +45,11 @@ final class LossCheck {
                 throw new CliException(name + " was not changed");
             }
         }
+    }
+
+    /** A staged version replaces only the one that was staged before it. */
+    void runForStaging(AdminClient admin, Console console, String name) {
+        guard.check(admin, ConfigApi.EndingCommand.of(name, "discard")).print(console);
     }
 
     /** It asks nothing, because a script may have inherited the terminal. */

@@ -1,6 +1,7 @@
 package io.lazuli.cli.deployment;
 
 import io.lazuli.api.Endpoint;
+import io.lazuli.api.fabric.ConfigApi.EndingCommand;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -49,6 +51,9 @@ public final class RemoveCommand extends CloudCommand {
     @Option(names = {"-y", "--yes"}, description = "Do not ask before state is deleted. Only a terminal is asked.")
     private boolean yes;
 
+    @Mixin
+    private LossGuard lossGuard;
+
     @Override
     public Integer call() {
         if (keepState && deleteState) {
@@ -62,7 +67,9 @@ public final class RemoveCommand extends CloudCommand {
             Keyboard.find().ifPresent(keyboard -> confirm(admin, keyboard));
         }
         String disposal = purge ? "purge" : keepState ? "keep" : deleteState ? "delete-all" : "delete";
+        LossGuard.Warning files = lossGuard.check(admin, EndingCommand.of(name, "rm"));
         DeploymentApi.Removal removal = admin.call(DeploymentApi.REMOVE, new DeploymentApi.Remove(name, disposal));
+        files.print(console());
         long deadline = System.nanoTime() + STOP_TIMEOUT_MILLIS * 1_000_000;
         while (!noWait && isThere(admin)) {
             if (System.nanoTime() - deadline > 0) {

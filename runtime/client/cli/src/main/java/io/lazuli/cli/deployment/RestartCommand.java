@@ -2,6 +2,7 @@ package io.lazuli.cli.deployment;
 
 import static io.lazuli.cli.admin.Patience.patiently;
 
+import io.lazuli.api.fabric.ConfigApi.EndingCommand;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.fabric.UpdateApi;
@@ -31,29 +32,35 @@ public final class RestartCommand extends UpdateCommand {
     @Mixin
     private PolicyOptions policy;
 
+    @Mixin
+    private LossGuard lossGuard;
+
     @Override
     public Integer call() {
         InstanceAddress address = InstanceAddress.parse(name);
+        if (rollsSecret && !name.equals(address.deployment())) {
+            throw new CliException("the secret belongs to the whole deployment; name only " + address.deployment());
+        }
+        LossGuard.Warning losses =
+                lossGuard.check(admin(), EndingCommand.restart(address.deployment(), address.role(), address.index()));
         if (rollsSecret) {
-            return rollSecret(address);
+            return rollSecret(address, losses);
         }
         if (address.index() != null) {
             admin().call(DeploymentApi.RESTART,
                     new DeploymentApi.OfInstance(address.deployment(), address.role(), address.index()));
+            losses.print(console());
             console().print("Restarting " + name + ".");
             return 0;
         }
-        return restart(address);
+        return restart(address, losses);
     }
 
-    private int rollSecret(InstanceAddress address) {
-        if (!name.equals(address.deployment())) {
-            throw new CliException("the secret belongs to the whole deployment; name only " + address.deployment());
-        }
+    private int rollSecret(InstanceAddress address, LossGuard.Warning losses) {
         OfDeployment deployment = new OfDeployment(name);
         patiently(() -> admin().call(IssuerApi.ROLL_ROLE_SECRET, deployment));
         int versionBefore = admin().call(UpdateApi.HISTORY, deployment).versions().getLast().version();
-        int status = restart(address);
+        int status = restart(address, losses);
         UpdateApi.History history = patiently(() -> admin().call(UpdateApi.HISTORY, deployment));
         if (status != 0 || history.update() != null || history.current() <= versionBefore) {
             throw new CliException("the old secret still counts, because the restart has not ended well;"
@@ -64,12 +71,12 @@ public final class RestartCommand extends UpdateCommand {
         return 0;
     }
 
-    private int restart(InstanceAddress address) {
+    private int restart(InstanceAddress address, LossGuard.Warning losses) {
         Change change = policy.addTo(Change.NONE);
         try {
             return update(address.deployment(), DeploymentApi.RESTART_ROLES, new DeploymentApi.RestartRoles(
                     address.deployment(), address.role(), change.requestId(), change.pauseAfter(), change.minReadySeconds(),
-                    change.healthTimeoutSeconds()));
+                    change.healthTimeoutSeconds()), () -> losses.print(console()));
         } catch (AdminException e) {
             throw !e.code().equals("NotFound") ? e : new CliException(
                     "the cloud's version of Lazuli restarts only single instances; name one as NAME/ROLE/INDEX, or upgrade it");

@@ -2,6 +2,7 @@ package io.lazuli.cli.deployment;
 
 import static io.lazuli.cli.admin.Patience.patiently;
 
+import io.lazuli.api.fabric.ConfigApi.EndingCommand;
 import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.api.fabric.UpdateApi.Change;
 import io.lazuli.cli.command.Destroys;
@@ -31,13 +32,17 @@ public final class RollbackCommand extends UpdateCommand {
     @Mixin
     private PolicyOptions policy;
 
+    @Mixin
+    private LossGuard lossGuard;
+
     @Override
     public Integer call() {
         if (withData != null) {
             KeyOptions.requireVolumes(admin());
         }
-        int status = update(name, UpdateApi.ROLL_BACK,
-                new UpdateApi.RollBack(name, version, policy.addTo(Change.NONE), weakenSignIn, withData));
+        UpdateApi.RollBack request = new UpdateApi.RollBack(name, version, policy.addTo(Change.NONE), weakenSignIn, withData);
+        int status = update(name, UpdateApi.ROLL_BACK, request,
+                () -> lossGuard.check(admin(), EndingCommand.rollBack(request)).print(console()));
         patiently(() -> ConfigCommand.secretsOf(admin(), name)).stream().filter(secret -> secret.version() < secret.newest())
                 .forEach(secret -> console().note("lazuli: " + name + " has version " + secret.version() + " of the secret '"
                         + secret.name() + "', not the newest; 'lazuli set " + name + " --secret KEY=" + secret.name()

@@ -3,6 +3,7 @@ package io.lazuli.cli.deployment;
 import static io.lazuli.cli.admin.Patience.patiently;
 
 import io.lazuli.api.fabric.Accepted;
+import io.lazuli.api.fabric.ConfigApi.EndingCommand;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
@@ -53,12 +54,19 @@ public final class ScaleCommand extends CloudCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
+    @Mixin
+    private LossGuard lossGuard;
+
     @Override
     public Integer call() {
         RuleKeys keys = rule.keys();
         if (!auto && !keys.byKey().isEmpty()) {
             throw new CliException("--" + keys.byKey().keySet().iterator().next()
                     + " belongs to a scale rule: write 'lazuli scale " + name + " ROLE --auto' with it");
+        }
+        if (auto && lossGuard.failsOnLoss()) {
+            throw new CliException("a scale rule may end instances at any time, so " + LossGuard.FLAG + " cannot keep their "
+                    + "files; give the role a volume, and leave the flag out");
         }
         Optional<CliException> failure = auto ? followRule(keys) : setCounts();
         if (failure.isPresent()) {
@@ -70,7 +78,9 @@ public final class ScaleCommand extends CloudCommand {
     private Optional<CliException> setCounts() {
         Map<String, Integer> wanted = Counts.parse(counts);
         AdminClient admin = admin();
+        LossGuard.Warning losses = lossGuard.check(admin, EndingCommand.scale(name, wanted));
         Deployment scaled = admin.call(DeploymentApi.SCALE, new DeploymentApi.Scale(name, new DeploymentApi.Counts(wanted)));
+        losses.print(console());
         ScalingText.of(scaled, role -> wanted.containsKey(role.name())).forEach(told()::print);
         VolumesText.of(scaled, role -> wanted.getOrDefault(role.name(), 0) > 1).forEach(told()::print);
         Optional<CliException> failure = awaitInstances(admin);
@@ -91,6 +101,9 @@ public final class ScaleCommand extends CloudCommand {
         AdminClient admin = admin();
         // Fails at once if there is no cloud.
         admin.call(DeploymentApi.SHOW, new OfDeployment(name));
+        // A lower maximum ends instances at once.
+        Optional.ofNullable(keys.byKey().get("max")).filter(max -> max.matches("\\d{1,9}")).ifPresent(max ->
+                lossGuard.check(admin, EndingCommand.scale(name, Map.of(role, Integer.valueOf(max)))).print(console()));
         Accepted accepted = send(admin, new ScalingApi.FollowRule(name, role, UUID.randomUUID().toString(), keys));
         SettingWarnings.print(console(), accepted);
         boolean updating = !accepted.effect().equals("unchanged");

@@ -1,5 +1,6 @@
 package io.lazuli.cli.deployment;
 
+import io.lazuli.api.fabric.ConfigApi.EndingCommand;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
@@ -8,6 +9,7 @@ import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -25,10 +27,16 @@ public final class StopCommand extends CloudCommand {
     @Option(names = "--no-wait", description = "Do not wait until the instances have stopped.")
     private boolean noWait;
 
+    @Mixin
+    private LossGuard lossGuard;
+
     @Override
     public Integer call() {
         AdminClient admin = admin();
         names.forEach(name -> admin.call(DeploymentApi.SHOW, new OfDeployment(name)));
+        // A refusal comes before any deployment stops.
+        names.stream().map(name -> lossGuard.check(admin, EndingCommand.of(name, "stop"))).toList()
+                .forEach(losses -> losses.print(console()));
         names.forEach(name -> admin.call(DeploymentApi.STOP, new OfDeployment(name)));
         for (String name : names) {
             if (!noWait && InstanceWatch.await(admin, console(), name, STOP_TIMEOUT_SECONDS, StartJudge.Policy.DEFAULT)

@@ -1,5 +1,6 @@
 package io.lazuli.cli.deployment;
 
+import io.lazuli.api.fabric.ConfigApi.EndingCommand;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.api.fabric.UpdateApi.Change;
@@ -26,13 +27,20 @@ public final class SwapCommand extends UpdateCommand {
     @Mixin
     private PolicyOptions policy;
 
+    @Mixin
+    private LossGuard lossGuard;
+
     @Override
     public Integer call() {
         if (discard) {
+            LossGuard.Warning losses = lossGuard.check(admin(), EndingCommand.of(name, "discard"));
             admin().call(UpdateApi.DISCARD_STAGED, new OfDeployment(name));
+            losses.print(console());
             console().note(name + " has no staged version any more.");
             return 0;
         }
-        return update(name, UpdateApi.SWAP, new UpdateApi.Swap(name, policy.addTo(Change.NONE), weakenSignIn));
+        UpdateApi.Swap request = new UpdateApi.Swap(name, policy.addTo(Change.NONE), weakenSignIn);
+        return update(name, UpdateApi.SWAP, request,
+                () -> lossGuard.check(admin(), EndingCommand.swap(request)).print(console()));
     }
 }

@@ -7,6 +7,7 @@ import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.build.BuildClient;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.database.DatabaseClient;
+import io.lazuli.cli.deployment.LossGuard;
 import io.lazuli.cli.job.JobClient;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
@@ -15,6 +16,7 @@ import io.lazuli.cli.terminal.NumberOptions;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -36,10 +38,15 @@ public final class DrainNodeCommand extends CloudCommand {
             description = "How long to wait (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 
+    @Mixin
+    private LossGuard lossGuard;
+
     @Override
     public Integer call() {
         AdminClient admin = admin();
+        LossGuard.Warning losses = lossGuard.checkNode(admin, name);
         admin.call(NodeApi.DRAIN, new NodeApi.OfNode(name));
+        losses.print(console());
         if (noWait) {
             console().print("Other nodes take over the instances of " + name + "; 'lazuli ps' shows how far they are.");
             return 0;

@@ -86,6 +86,16 @@ public interface UpdateService {
     /** Which files {@link #deploy} would delete with the programs that it replaces. Without a package: {@link #set}. */
     CompletionStage<ConfigApi.Losses> losses(String name, Optional<String> packageDigest, Change change);
 
+    /**
+     * Which files the command would delete with the programs that it ends. It fails if the deployment would refuse the command.
+     *
+     * @param quick whether it waits only 1.5 s for the nodes, and not 3 s
+     */
+    CompletionStage<ConfigApi.Losses> commandLosses(String name, EndingCommand command, boolean quick);
+
+    /** As {@link #commandLosses}, for a drain of the node. */
+    CompletionStage<ConfigApi.Losses> nodeLosses(String node, boolean quick);
+
     /** The settings of the current version's roles, in the order of role and key. */
     CompletionStage<Config> config(String name);
 

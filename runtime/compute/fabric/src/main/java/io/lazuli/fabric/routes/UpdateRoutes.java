@@ -1,6 +1,7 @@
 package io.lazuli.fabric.routes;
 
 import io.lazuli.api.Answer;
+import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.Call;
 import io.lazuli.api.Empty;
@@ -14,8 +15,11 @@ import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.fabric.api.BuildChange;
 import io.lazuli.fabric.api.BuildOrigin;
 import io.lazuli.fabric.api.BuildResults;
+import io.lazuli.fabric.api.EndingCommand;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.api.UpdateService.IfExists;
 import io.lazuli.host.ImageOptions;
@@ -24,8 +28,11 @@ import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -69,6 +76,9 @@ public record UpdateRoutes(
         routes.serve(ConfigApi.DIFF, (request, call) -> diff(request, call, true));
         routes.serve(ConfigApi.REVEAL_DIFF, (request, call) -> diff(request, call, false));
         routes.serve(ConfigApi.LOSSES, this::losses);
+        routes.serve(ConfigApi.COMMAND_LOSSES,
+                (request, call) -> updates(call).commandLosses(request.name(), endingCommand(request), request.quick()));
+        routes.serve(ConfigApi.NODE_LOSSES, (request, call) -> updates(call).nodeLosses(request.node(), request.quick()));
         routes.serve(ConfigApi.SHOW,
                 (request, call) -> updates(call).config(request.name()).thenApply(found -> config(found, true)));
         routes.serve(ConfigApi.REVEAL,
@@ -156,6 +166,27 @@ public record UpdateRoutes(
         return request.digest().isEmpty() ? updates(call).losses(request.name(), Optional.empty(), change)
                 : usable(request.digest(), call)
                         .thenCompose(digest -> updates(call).losses(request.name(), Optional.of(digest), change));
+    }
+
+    private static EndingCommand endingCommand(ConfigApi.EndingCommand request) {
+        if (request.index() != null && request.role() == null) {
+            throw ApiException.invalid("'index' needs a 'role'");
+        }
+        UpdateService.Change change = new UpdateService.Change(
+                UUID.randomUUID().toString(), Overrides.NONE, Set.of(), false, UpdatePolicy.DEFAULT)
+                .weakeningSignIn(Boolean.TRUE.equals(request.weakenSignIn()))
+                .returningData(Boolean.TRUE.equals(request.withData()));
+        return switch (request.command()) {
+            case "restart" -> request.index() != null ? new EndingCommand.RestartInstance(request.role(), request.index())
+                    : new EndingCommand.RestartRoles(Objects.requireNonNullElse(request.role(), ""));
+            case "stop" -> new EndingCommand.Stop();
+            case "rm" -> new EndingCommand.Remove();
+            case "scale" -> new EndingCommand.Scale(ChangeParameters.counts(request.counts()));
+            case "rollback" -> new EndingCommand.RollBack(request.version(), change);
+            case "swap" -> new EndingCommand.Swap(change);
+            case "discard" -> new EndingCommand.DiscardStaged();
+            default -> throw ApiException.invalid("the command must be restart, stop, rm, scale, rollback, swap or discard");
+        };
     }
 
     private static ConfigApi.Config config(UpdateService.Config config, boolean masked) {

@@ -67,6 +67,7 @@ public final class UnsavedFiles implements WriteWatch {
     private final LossOutbox outbox;
     private final OldVolumes oldVolumes;
     private final Clock clock;
+    private final boolean searchable;
     private final Map<CopyId, Active> active = new ConcurrentHashMap<>();
     private final Map<CopyId, Long> failureEventNanos = new ConcurrentHashMap<>();
     private final Set<CompletableFuture<Void>> lastSearches = ConcurrentHashMap.newKeySet();
@@ -82,6 +83,7 @@ public final class UnsavedFiles implements WriteWatch {
         this.outbox = outbox;
         this.oldVolumes = oldVolumes;
         this.clock = clock;
+        this.searchable = WrittenFiles.canSearch(data);
     }
 
     /** Reports the runs that ended with the node's last process. It must come before the first sweep. Blocks briefly. */
@@ -156,7 +158,7 @@ public final class UnsavedFiles implements WriteWatch {
         Map<Active, List<VolumeMount>> here = new HashMap<>();
         copies.forEach(copy -> Optional.ofNullable(active.get(new CopyId(copy.key(), copy.generation())))
                 .ifPresent(running -> here.put(running, copy.nextVolumes())));
-        if (here.isEmpty() || !requests.tryAcquire()) {
+        if (here.isEmpty() || !searchable || !requests.tryAcquire()) {
             answer.accept(here.keySet().stream()
                     .map(one -> new UnsavedSearch.Finding(one.run().key(), List.of(), false)).toList());
             return;

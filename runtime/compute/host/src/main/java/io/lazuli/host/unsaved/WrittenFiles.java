@@ -75,6 +75,16 @@ final class WrittenFiles {
     }
 
     /** Code in a sandbox cannot replace its top directories. Linux always has secure streams. */
+    /** False on a system whose JDK lacks {@link SecureDirectoryStream}. A search finds nothing there. */
+    static boolean canSearch(Path anyDirectory) {
+        try (DirectoryStream<Path> stream = Files.newDirectoryStream(anyDirectory)) {
+            return stream instanceof SecureDirectoryStream;
+        } catch (IOException e) {
+            LOG.info("Cannot tell whether files can be searched, so each search tries it: {}", e.toString());
+            return true;
+        }
+    }
+
     private void walkTop(Path top, String prefix) throws IOException {
         if (Files.isDirectory(top, LinkOption.NOFOLLOW_LINKS)) {
             try (DirectoryStream<Path> stream = Files.newDirectoryStream(top.resolve("."))) {

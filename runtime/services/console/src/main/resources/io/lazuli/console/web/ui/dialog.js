@@ -7,6 +7,13 @@ import { placeToasts } from './toast.js';
 
 const MAX_NAMES_SHOWN = 8;
 
+/** A message of a node. What follows its first line, such as a command to copy, stays as it is. */
+export function nodeMessage(text) {
+  const [first, ...rest] = text.split('\n');
+  return rest.length === 0 ? sentence(first)
+    : [sentence(first).replace(/:\.$/, ':'), h('pre', { class: 'code' }, rest.join('\n'))];
+}
+
 /**
  * Opens a modal dialog and gives its element: `element.close()` closes it, as do Escape and a change of the view;
  * `element.closed` is a promise and `element.signal` aborts then. `actions` are the buttons at its foot.
@@ -52,7 +59,7 @@ export async function formDialog({ title, fields, submit = 'Save', danger, wide,
       element.close();
     } catch (error) {
       if (!element.open) throw error;
-      setChildren(problem, notice({ tone: 'bad' }, sentence(error.message))).scrollIntoView({ block: 'nearest' });
+      setChildren(problem, notice({ tone: 'bad' }, nodeMessage(error.message))).scrollIntoView({ block: 'nearest' });
     }
   };
   const element = dialog({
@@ -71,15 +78,16 @@ export async function formDialog({ title, fields, submit = 'Save', danger, wide,
 
 /**
  * Asks before something is destroyed: confirmDestroy({ title: 'Delete container?', names: ['photos'], text, recovery, action }).
+ * `details` is an element below the text.
  * `names` are what goes. `recovery` says how it can be brought back; without it, the dialog says that it cannot.
  * With `typeName`, that text must be typed first. `action` does the work, as in `formDialog`. Gives whether it was done.
  */
-export async function confirmDestroy({ title, names = [], text, recovery, submit = 'Delete', typeName, action }) {
+export async function confirmDestroy({ title, names = [], text, details, recovery, submit = 'Delete', typeName, action }) {
   const more = names.length - MAX_NAMES_SHOWN;
   return Boolean(await formDialog({
     title, submit, danger: true,
     fields: [
-      text && h('p', text),
+      text && h('p', text), details,
       names.length > 0 && h('ul', { class: 'names' }, names.slice(0, MAX_NAMES_SHOWN).map(name => h('li', userText(name))),
         more > 0 && h('li', { class: 'muted' }, `and ${formatNumber(more)} more`)),
       notice({ tone: recovery ? 'info' : 'warn' }, recovery ?? 'This cannot be undone.'),

@@ -1,7 +1,9 @@
 /** Changes of a deployment, each with the question that comes before it. They take the `live` of detail.js. */
 import { api, path } from '../../api.js';
 import { confirmDestroy, field, formDialog, h, notice, patch, toast } from '../../ui/index.js';
-import { changeQuery, lossNotice, newRequestId, policy, policyFields, sendChange, showWarnings } from './changes.js';
+import {
+  changeQuery, commandLosses, lossNotice, newRequestId, policy, policyFields, sendChange, showWarnings,
+} from './changes.js';
 import { instanceName, shortDigest } from './parts.js';
 
 const FATES = {
@@ -39,6 +41,7 @@ export async function start(live) {
 
 export const stop = live => confirmDestroy({
   title: `Stop ${live.name}?`, submit: 'Stop', text: 'All its instances and schedules stop, and it answers no requests.',
+  details: commandLosses(live.base, 'stop').check(),
   recovery: 'Its settings and state stay. You can start it again.',
   async action() {
     await api.post(`${live.base}/stop`, {});
@@ -81,13 +84,16 @@ export function remove(live) {
 
 export function scale(live, roleName) {
   const role = live.deployment.roles.find(({ name }) => name === roleName);
+  const losses = commandLosses(live.base, 'scale');
   return formDialog({
     title: `Scale ${roleName}`, submit: 'Scale',
     fields: [
       field({
         label: 'Instances', name: 'count', type: 'number', min: 0, step: 1, required: true, value: role.instances,
         autofocus: true, hint: 'The number outlives updates. With 0, the role does nothing.',
+        oninput: ({ target }) => /^\d{1,6}$/.test(target.value) && losses.check({ count: `${roleName}=${Number(target.value)}` }),
       }),
+      losses,
       role.scaling && role.scaling.mode !== 'paused'
         && notice({ tone: 'warn' }, `A count pauses the scale rule of ${roleName} until you resume it.`),
     ],
@@ -100,6 +106,7 @@ export function scale(live, roleName) {
 
 export const restart = (live, instance) => confirmDestroy({
   title: `Restart ${instanceName(instance)}?`, submit: 'Restart', text: 'The instance stops and loses what it holds in memory.',
+  details: commandLosses(live.base, 'restart').check({ role: instance.role, index: instance.index }),
   recovery: 'It starts again at once. What it has stored stays.',
   async action() {
     await api.post(live.base + path`/instances/${instance.role}/${instance.index}/restart`, {});
@@ -111,11 +118,16 @@ export const restart = (live, instance) => confirmDestroy({
 export function restartAll(live) {
   const requestId = newRequestId();
   const roles = live.deployment.roles.filter(({ instances }) => instances > 0).map(({ name }) => name);
+  const losses = commandLosses(live.base, 'restart').check();
   return formDialog({
     title: `Restart ${live.name}?`, submit: 'Restart',
     fields: [
       h('p', 'The instances are replaced step by step, as in an update. They lose what they hold in memory.'),
-      roles.length > 1 && field({ label: 'Role', name: 'role', options: [{ value: '', label: 'All roles' }, ...roles] }),
+      roles.length > 1 && field({
+        label: 'Role', name: 'role', options: [{ value: '', label: 'All roles' }, ...roles],
+        onchange: ({ target }) => losses.check({ role: target.value || null }),
+      }),
+      losses,
     ],
     async onsubmit({ role }) {
       await api.post(`${live.base}/restart`, {}, { query: { role, requestId } });
@@ -136,6 +148,7 @@ export function rollBack(live, { version, packageDigest }) {
     fields: [
       h('p', `${live.name} returns to the package `, shortDigest(packageDigest),
         ` and to the settings, memory and routes of version ${version}, step by step and as a new version.`),
+      commandLosses(live.base, 'rollback').check({ version }),
       notice({}, 'The numbers of instances stay. Migrations are not undone.'), weakenField(), policyFields(),
     ],
     async onsubmit(values) {

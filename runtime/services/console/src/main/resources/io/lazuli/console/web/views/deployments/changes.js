@@ -1,6 +1,6 @@
 /** A change of a deployment, as pairs of name and value: what it sets, and how careful its update is. */
 import { api } from '../../api.js';
-import { button, dialog, field, h, notice, sentence } from '../../ui/index.js';
+import { button, dialog, field, h, nodeMessage, notice, patch } from '../../ui/index.js';
 
 const UPDATE_DOMAINS = 5;
 const PROPERTIES = ['instances', 'memory', 'routes'];
@@ -19,11 +19,30 @@ export function sendChange(method, apiPath, pairs) {
 }
 
 /** A notice of the files that a change would delete, or false. A node of an earlier release does not tell. */
-export async function lossNotice(base, pairs) {
-  const { losses, partial } = await sendChange('post', `${base}/losses`, pairs)
+export const lossNotice = (base, pairs) => noticeOf(sendChange('post', `${base}/losses`, pairs), 'An update');
+
+/**
+ * The same for a command such as restart, as an element that no dialog waits for. Its `check(query)` asks the cloud, and shows
+ * the answer to the last question.
+ */
+export function commandLosses(base, command) {
+  const element = h('div', { role: 'status', hidden: true });
+  let checks = 0;
+  element.check = (query = {}) => {
+    const number = ++checks;
+    void noticeOf(api.post(`${base}/commands/${command}/losses`, {}, { query }), 'This').then(found => {
+      if (number === checks) patch(element, found).hidden = !found;
+    });
+    return element;
+  };
+  return element;
+}
+
+async function noticeOf(request, subject) {
+  const { losses, partial } = await request
     .catch(error => ({ losses: [], partial: !(error.status >= 400 && error.status < 500) }));
   if (losses.length === 0 && !partial) return false;
-  return notice({ tone: 'warn', title: 'An update deletes what programs wrote outside volumes' }, [
+  return notice({ tone: 'warn', title: `${subject} deletes what programs wrote outside volumes` }, [
     ...losses.map(({ role, path, remedy }) => h('div', { class: 'wrap' }, `${role}: `, shownValue(path), ` (${remedy})`)),
     h('div', partial ? 'Not all files could be checked.' : 'The flags are those of lazuli deploy and lazuli set.'),
   ]);
@@ -92,4 +111,4 @@ export function showWarnings({ warnings }) {
   });
 }
 
-export const sentences = lines => lines.map(line => h('div', { class: 'wrap' }, sentence(line)));
+export const sentences = lines => lines.map(line => h('div', { class: 'wrap' }, nodeMessage(line)));
