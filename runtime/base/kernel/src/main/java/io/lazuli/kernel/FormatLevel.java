@@ -130,7 +130,7 @@ public final class FormatLevel {
     /** From here on the directory may have a sign-in policy, passkeys, guests and a mail server, and backups are recorded. */
     public static final int ACCOUNTS = 30;
 
-    /** From here on snapshots of volumes keep extended attributes and ACLs. */
+    /** From here on snapshots keep extended attributes and ACLs, and a volume below {@code /app} is a folder's directory too. */
     public static final int ATTRIBUTES = 31;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());

@@ -199,6 +199,10 @@ final class ClusterFabricService implements FabricService {
             Map<String, List<Route>> routes) {
         return answering(name, () -> CompletableFuture
                 .supplyAsync(() -> DeployablePackage.read(name, jar, Overrides.of(counts, overrides, routes, Map.of()), settings), blocking)
+                .thenCompose(checked -> new VolumePathChecks(actors, packages)
+                        .keysBelowApp(DeploymentState.absent(name), checked.roles())
+                        .thenApplyAsync(keys -> keys.values().isEmpty() ? checked
+                                : DeployablePackage.read(name, jar, checked.overrides().and(keys), settings), blocking))
                 .thenCompose(checked -> updates.admitImages(DeploymentState.absent(name), checked))
                 .thenCompose(checked -> databases.bind(DeploymentState.absent(name), HistoryEntry.Cause.DEPLOY, checked, false))
                 .thenApply(DatabaseBinder.Bound::pinned)

@@ -75,6 +75,7 @@ final class ClusterUpdateService implements UpdateService {
     private final JobService jobs;
     private final ImageAccess images;
     private final VolumeChecks volumes;
+    private final VolumePathChecks volumePaths;
     private final DeploymentBuilds builds;
 
     ClusterUpdateService(FabricActors actors, FabricSettings settings, PackageSource packages, SecretValues secrets,
@@ -83,6 +84,7 @@ final class ClusterUpdateService implements UpdateService {
         this.databases = databases;
         this.jobs = jobs;
         this.volumes = new VolumeChecks(actors);
+        this.volumePaths = new VolumePathChecks(actors, packages);
         this.builds = new DeploymentBuilds(actors, secrets);
         this.secrets = secrets;
         this.actors = actors;
@@ -454,6 +456,8 @@ final class ClusterUpdateService implements UpdateService {
         return cause == Cause.ROLLBACK ? CompletableFuture.completedStage(paused)
                 : actors.preflight().check(checked.spec(), running, () -> actors.hasSandbox(state))
                         .thenCombine(volumes.checkSizes(state, checked.roles()), (warnings, fit) -> warnings)
+                        .thenCombine(volumePaths.check(state, checked, change),
+                                (warnings, ofPaths) -> Stream.concat(warnings.stream(), ofPaths.stream()).toList())
                         .thenCombine(actors.networkWarnings(state, checked.roles()),
                                 (warnings, ofNetwork) -> Stream.of(warnings, paused, ofNetwork, idle, overridden)
                                         .flatMap(List::stream).toList());
@@ -489,8 +493,10 @@ final class ClusterUpdateService implements UpdateService {
 
     CompletionStage<DeployablePackage> prepare(
             DeploymentState state, Cause cause, String digest, Overrides earlier, Change change) {
-        return manifest(digest).thenCompose(packaged -> {
-            Overrides carried = RoleValues.carriedOver(earlier, packaged, VolumeKeys.withRoles(change, earlier, packaged));
+        return manifest(digest).thenCompose(packaged -> (cause == Cause.ROLLBACK
+                ? CompletableFuture.completedStage(
+                        RoleValues.carriedOver(earlier, packaged, VolumeKeys.withRoles(change, earlier, packaged)))
+                : volumePaths.carriedOver(state, digest, packaged, earlier, change)).thenCompose(carried -> {
             CompletionStage<PackageManifest> withKeys = carried.keys().isEmpty()
                     ? CompletableFuture.completedStage(packaged) : explained(packages.manifest(digest, carried.keys()));
             return withKeys.thenCompose(manifest -> {
@@ -509,8 +515,9 @@ final class ClusterUpdateService implements UpdateService {
                                 .thenCompose(level -> pinned(state, cause, next, change))
                                 .thenApply(pinned -> DeployablePackage.of(state.name(), digest, manifest, pinned, settings));
             });
-        }).thenCompose(checked -> cause == Cause.ROLLBACK ? CompletableFuture.completedStage(checked)
-                : admitPolicies(state, checked));
+        })).thenCompose(checked -> cause == Cause.ROLLBACK ? CompletableFuture.completedStage(checked)
+                : volumePaths.keysBelowApp(state, checked.roles()).thenCompose(keys -> keys.values().isEmpty()
+                        ? admitPolicies(state, checked) : prepare(state, cause, digest, earlier, change.with(keys))));
     }
 
     private CompletionStage<DeployablePackage> admitPolicies(DeploymentState state, DeployablePackage checked) {
@@ -578,7 +585,7 @@ final class ClusterUpdateService implements UpdateService {
         });
     }
 
-    private static <T> CompletionStage<T> explained(CompletionStage<T> reading) {
+    static <T> CompletionStage<T> explained(CompletionStage<T> reading) {
         return reading.exceptionallyCompose(failure -> CompletableFuture.failedStage(DeployablePackage.unreadable(failure)));
     }
 

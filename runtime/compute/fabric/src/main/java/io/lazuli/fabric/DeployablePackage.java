@@ -34,6 +34,8 @@ import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.host.packages.VolumeConf;
 import io.lazuli.host.packages.WorkflowConf;
+import io.lazuli.host.site.PackagePages;
+import io.lazuli.host.site.ZipSource;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.FileDigest;
@@ -64,7 +66,14 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
     static DeployablePackage read(String name, Path jar, Overrides overrides, FabricSettings settings) {
         try {
             PackageManifest manifest = RolePackage.read(jar);
-            DeployablePackage checked = of(name, FileDigest.of(jar), manifest, overrides, settings);
+            DeployablePackage checked = of(name, FileDigest.of(jar),
+                    overrides.keys().isEmpty() ? manifest : RolePackage.describe(jar).manifest(overrides.keys()),
+                    overrides, settings);
+            for (FileVolumes.Added volume : FileVolumes.added(List.of(), checked.roles())) {
+                if (volume.isAmongPackageFiles()) {
+                    volume.requireNoFile(PackagePages.kindAt(new ZipSource.Local(jar), volume.mount().path()));
+                }
+            }
             new PolicyAdmission(List.of(), checked.webRoles(name)).check(settings);
             return checked;
         } catch (InvalidPackageException | IOException e) {

@@ -106,6 +106,10 @@ final class FabricActors {
                 .map(project -> NetworkAdmission.warnings(roles, project.tenancy())).orElse(List.of()));
     }
 
+    boolean hasReached(int formatLevel) {
+        return level.hasReached(formatLevel);
+    }
+
     UnsavedSurvey unsavedSurvey() {
         return new UnsavedSurvey(asking.system(), level);
     }

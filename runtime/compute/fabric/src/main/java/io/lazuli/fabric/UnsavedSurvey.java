@@ -61,4 +61,9 @@ record UnsavedSurvey(ActorSystem<?> system, FormatLevel level) {
         return allFound.applyToEither(allHeard, heard -> new Result(
                 List.copyOf(findings), !heard || findings.stream().anyMatch(finding -> !finding.complete())));
     }
+
+    /** The findings of the nodes that answer in time. */
+    CompletionStage<List<UnsavedSearch.Finding>> findings(List<UnsavedSearch.Replaced> copies) {
+        return search(copies, TIMEOUT).thenApply(Result::findings);
+    }
 }

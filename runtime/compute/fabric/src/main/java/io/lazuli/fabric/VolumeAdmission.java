@@ -36,7 +36,9 @@ final class VolumeAdmission {
         roles.forEach(role -> role.volumeOutsidePackage().filter(any -> !sandbox).ifPresent(mount -> {
             throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "volume '" + mount.name() + "' of role '" + role.name()
                     + "' is at " + mount.path() + ", which needs a sandbox, but project '" + project + "' has none; use a path "
-                    + "within the package, or let an owner of the cloud run 'lazuli project set " + project + " --sandbox'");
+                    + "within the package" + AppVolumes.inPackage(mount)
+                            .map(path -> " with " + VolumeKeys.flag(role.name(), mount.name(), path)).orElse("")
+                    + ", or let an owner of the cloud run 'lazuli project set " + project + " --sandbox'");
         }));
     }
 

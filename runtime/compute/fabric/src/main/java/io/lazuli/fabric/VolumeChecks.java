@@ -51,6 +51,11 @@ record VolumeChecks(FabricActors actors) {
         });
     }
 
+    /** The deployment's volumes, or none if they cannot be read in time for a hint. */
+    CompletionStage<List<Volume>> readIfQuick(DeploymentState state) {
+        return hints(state, read(state)).thenApply(EarlierData::volumes);
+    }
+
     private static CompletionStage<EarlierData> hints(DeploymentState state, CompletionStage<List<Volume>> reading) {
         return reading.toCompletableFuture().orTimeout(HINT_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .exceptionally(failure -> {
@@ -63,7 +68,7 @@ record VolumeChecks(FabricActors actors) {
         return VolumeAdmission.hasVolumes(roles) ? read(state) : CompletableFuture.completedStage(List.of());
     }
 
-    private CompletionStage<List<Volume>> read(DeploymentState state) {
+    CompletionStage<List<Volume>> read(DeploymentState state) {
         return actors.volumes().of(state.name()).thenApply(all -> all.stream()
                 .filter(volume -> volume.owner().project().equals(actors.projectOf(state))
                         || volume.owner().deploymentCreatedAtMillis() == state.createdAtMillis()).toList());

@@ -12,8 +12,11 @@ import io.lazuli.host.packages.VolumeConf;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
+import java.util.stream.Stream;
 
 /** The keys of volumes that are set by hand. A request may give them without a role; a version has them by role. Pure. */
 final class VolumeKeys {
@@ -34,8 +37,26 @@ final class VolumeKeys {
         return PREFIX + volume + "." + VolumeConf.SIZE;
     }
 
-    private static String pathKey(String volume) {
+    static String pathKey(String volume) {
         return PREFIX + volume + "." + VolumeConf.PATH;
+    }
+
+    /** Its value is on or off. */
+    static String switchKey(String volume) {
+        return PREFIX + volume;
+    }
+
+    /** The path that a request gives this volume, with its role or without one, as it is written. */
+    static Optional<String> givenPath(Overrides given, String role, String volume) {
+        return Stream.of(role, Overrides.ALL_ROLES)
+                .map(one -> given.values().get(Overrides.key(one, Overrides.KEYS + pathKey(volume))))
+                .filter(Objects::nonNull).findFirst();
+    }
+
+    /** The flag that puts a volume at this path, for a shell. */
+    static String flag(String role, String volume, String path) {
+        String argument = role + "." + volume + (path.matches("(?s).*[:=].*") ? ",path=" : "=") + path;
+        return "--volume " + (argument.matches("[\\w./=-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'");
     }
 
     static String exactSize(long bytes) {
@@ -58,6 +79,12 @@ final class VolumeKeys {
         change.overrides().keys().forEach((role, keys) -> byVolume(keys).forEach((volume, own) -> {
             List<RoleManifest> meant =
                     packaged.roles().stream().filter(one -> role.equals(Overrides.ALL_ROLES) || role.equals(one.name())).toList();
+            if (meant.isEmpty() && own.equals(Map.of(switchKey(volume), "on"))) {
+                String text = role + "." + volume;
+                throw refused("the package has no role '" + role + "' for the volume '" + volume + "'. If " + text + " is a"
+                        + " directory, write --volume ./" + text + "/. A file cannot be a volume, so let the program keep it in"
+                        + " a directory such as data, and use --volume data");
+            }
             List<RoleManifest> having = meant.stream()
                     .filter(one -> declares(one, known.getOrDefault(one.name(), Map.of()), volume)).toList();
             if (having.isEmpty() && isOff(own, volume)) {

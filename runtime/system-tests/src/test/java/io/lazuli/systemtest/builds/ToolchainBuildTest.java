@@ -97,6 +97,22 @@ class ToolchainBuildTest {
     }
 
     @Test
+    void aVolumeBelowAppKeepsItsPlaceWhenTheApplicationLeavesTheToolchain() throws IOException {
+        write("package.json", "{}");
+        write("Procfile", "worker: httpd -f -p 127.0.0.1:8099\nrelease: node >storage/version");
+        cloud.command("project", "create", "dokku");
+        cloud.command("deploy", folder.toString(), "--name", "app", "--project", "dokku", "--volume", "/app/storage",
+                "--build-command", "mkdir storage", "--count", "worker=1", "--min-ready", "0");
+        write("Procfile", "worker: sleep 3600");
+        Files.delete(folder.resolve("package.json"));
+        cloud.command("deploy", folder.toString(), "--name", "app", "--min-ready", "0");
+
+        assertFalse(cloud.command("config", "app").text().contains("built in"));
+        Output found = cloud.run("exec", "app/worker/0", "--", "grep", "v22.4.1", "storage/version");
+        assertEquals(0, found.status(), found::toString);
+    }
+
+    @Test
     void anExecutableJarGetsItsHeapItsOptionsAndItsPort() throws IOException {
         write("pom.xml", "<project/>");
         try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(folder.resolve("made")))) {

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.BasicAuthenticator;
 import com.sun.net.httpserver.HttpServer;
+import io.lazuli.api.fabric.ConfigApi;
+import io.lazuli.api.fabric.Deployment.DeclaredVolume;
+import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
@@ -16,6 +19,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -68,6 +72,32 @@ class ImageCommandsTest {
         image("shop", "3").writeArchive(file, "other:1");
         assertSays("deploy " + file, "would replace the deployment 'shop'");
         assertFalse(assertSays("deploy " + file + " --name shop --no-volume /my_data", "sent 1 of 2").contains("VOLUME"));
+    }
+
+    @Test
+    void aVolumeOutlastsItsDeclarationAndMovesOnlyByAFlag() throws IOException {
+        Path file = folder.resolve("cache.tar");
+        String deploy = "deploy " + file + " --name cache";
+        image("cache", "1").writeArchive(file);
+        assertSays(deploy + " --kind worker --count worker=0", "VOLUME /my_data");
+        String name = volumesOfCache().getFirst().name();
+
+        image("cache", "2").set("Volumes", "{}").writeArchive(file);
+        assertSays(deploy, "has no VOLUME /my_data", "lazuli set cache --no-volume worker." + name);
+        image("cache", "3").set("Volumes", "{}").writeArchive(file);
+        cloud.command((deploy + " --reset --count worker=0").split(" "));
+        assertEquals("/my_data", volumesOfCache().getFirst().path());
+
+        image("cache", "4").set("Volumes", "{\"/moved\":{}}").writeArchive(file);
+        String move = deploy + " --volume worker." + name + "=/moved";
+        assertSays(deploy, move + "  #");
+        assertEquals("/my_data", volumesOfCache().getFirst().path());
+        cloud.command(move.split(" "));
+        assertEquals(List.of(new DeclaredVolume(name, "/moved", 10L << 30)), volumesOfCache());
+    }
+
+    private static List<DeclaredVolume> volumesOfCache() {
+        return cloud.admin().call(ConfigApi.SHOW, new OfDeployment("cache")).volumes().get("worker");
     }
 
     @Test

@@ -115,6 +115,41 @@ class VolumeKeysTest {
         refused(restore, "set diary WORD=bad");
     }
 
+    @Test
+    @Needs(Prerequisite.BUBBLEWRAP)
+    void aVolumeBelowAppKeepsWhatIsWrittenByEitherPath(@TempDir Path site) throws IOException {
+        Files.writeString(site.resolve("Procfile"), "worker: sleep 3600\nrelease: touch /app/storage/released");
+        Files.writeString(Files.createDirectory(site.resolve("storage")).resolve("packed"), "");
+        run("project create dokku --no-network");
+        String deploy = "deploy " + site + " --name site --project dokku --min-ready 0 --volume /app/storage";
+        run(deploy);
+        cloud.command("exec", "site/worker/0", "--", "touch", "storage/relative", "/app/storage/absolute");
+        assertTrue(run(deploy).text().contains("Nothing changes"));
+        run("restart site --min-ready 0");
+
+        assertEquals(0, cloud.run("exec", "site/worker/0", "--", "sh", "-c", "cd storage && ls absolute packed relative released")
+                .status());
+        refused("--volume worker.app-storage=storage", "deploy " + site + " --name unboxed --volume /app/storage");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aVolumeThatNamesAFileIsRefused(@TempDir Path notes) throws IOException {
+        Files.writeString(notes.resolve("Procfile"), "worker: sleep 3600");
+        Files.writeString(Files.createDirectory(notes.resolve("db")).resolve("seed"), "");
+        String deploy = "deploy " + notes + " --name notes --min-ready 0";
+        refused("where the package has a file", deploy + " --volume db/seed");
+        refused("A file cannot be a volume", deploy + " --volume db.sqlite3");
+        refused("the name of a file", deploy + " --volume ./db.sqlite3");
+        run(deploy);
+        run("exec notes/worker/0 -- touch db/main");
+
+        refused("instance notes/worker/0 has a file", "set notes --key worker.volumes.main.path=db/main");
+        refused("--volume worker.db-main=db,", "set notes --volume db/main");
+        run("set notes --min-ready 0 --volume worker.db-main=db");
+        run("exec notes/worker/0 -- test -f db/main");
+    }
+
     private static void awaitWords(String words) {
         Await.until("the volume has " + words, () -> cloud.run("logs", "diary/worker/0").text().contains("has " + words + "."));
     }

@@ -20,6 +20,11 @@ public final class AdminException extends RuntimeException {
                 "your sign-in has ended: " + reason + "; run 'lazuli login', or 'lazuli logout' to work without it");
     }
 
+    /** The same refusal in other words. */
+    public AdminException withMessage(String message) {
+        return new AdminException(status, code, message);
+    }
+
     public int status() {
         return status;
     }

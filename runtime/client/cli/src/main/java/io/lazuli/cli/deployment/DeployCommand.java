@@ -190,7 +190,7 @@ public final class DeployCommand extends UpdateCommand {
             if (e.status() < HttpURLConnection.HTTP_INTERNAL_ERROR) {
                 setup.ifPresent(Setup::abandon);
             }
-            throw e;
+            throw e.withMessage(VolumeChoices.asCommands(e.getMessage(), imageFlags.commandLine()));
         }
     }
 

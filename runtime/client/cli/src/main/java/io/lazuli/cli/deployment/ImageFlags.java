@@ -69,6 +69,11 @@ final class ImageFlags {
         return new Arguments(sources == 0 ? null : first, words.subList(sources, words.size()));
     }
 
+    /** All arguments of the program, as they were given. */
+    List<String> commandLine() {
+        return spec.root().commandLine().getParseResult().originalArgs();
+    }
+
     /** Refuses those of these options that are given. */
     void refuse(List<String> options, String purpose) {
         options.stream().filter(spec.commandLine().getParseResult()::hasMatchedOption).findFirst().ifPresent(option -> {

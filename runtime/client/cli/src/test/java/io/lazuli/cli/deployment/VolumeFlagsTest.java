@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.cli.terminal.CliException;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,5 +41,15 @@ class VolumeFlagsTest {
         String message = assertThrows(CliException.class,
                 () -> VolumeFlags.keys(List.of(flags.split(" ")), List.of(), "/home/me")).getMessage();
         assertTrue(message.contains(remedy), message);
+    }
+
+    @Test
+    void theChoicesOfARefusalBecomeCommandsWithoutPrivateValues() {
+        List<String> arguments =
+                List.of("--token=t0", "deploy", "my db.tar", "--set", "PASSWORD=p0", "--token", "t0", "--", "serve", "$A");
+        assertEquals("""
+                choose:
+                  lazuli --token=<value> deploy 'my db.tar' --set PASSWORD=<value> --token <value> --no-volume a.b \
+                -- serve '$A'  # none""", VolumeChoices.asCommands("choose:\n  --no-volume a.b  # none", arguments));
     }
 }

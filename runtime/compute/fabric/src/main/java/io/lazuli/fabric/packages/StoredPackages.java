@@ -12,7 +12,9 @@ import io.lazuli.host.packages.PackageSource;
 import io.lazuli.host.packages.PackageSource.Stored;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.host.packages.RoleQuantities;
+import io.lazuli.host.site.PackagePages;
 import io.lazuli.host.site.PackageRoleFiles;
+import io.lazuli.host.site.PathKind;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.FileDigest;
@@ -228,6 +230,11 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
     @Override
     public CompletionStage<Set<String>> roleFiles(String digest) {
         return retrying(lookUps, () -> PackageRoleFiles.of(new StoredZip(this, digest, lengthBytes(digest))));
+    }
+
+    @Override
+    public CompletionStage<PathKind> kindAt(String digest, String path) {
+        return retrying(lookUps, () -> PackagePages.kindAt(new StoredZip(this, digest, lengthBytes(digest)), path));
     }
 
     private interface FileUse<T> {

@@ -8,6 +8,7 @@ import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.host.packages.PackageSource.Stored;
 import io.lazuli.host.packages.RolePackage;
+import io.lazuli.host.site.PathKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +73,11 @@ public final class MemoryPackages implements PackageSource {
     @Override
     public CompletionStage<PageContent> page(PageFile file) {
         return CompletableFuture.failedStage(new UnsupportedOperationException());
+    }
+
+    @Override
+    public CompletionStage<PathKind> kindAt(String digest, String path) {
+        return CompletableFuture.completedStage(PathKind.ABSENT);
     }
 
     @Override

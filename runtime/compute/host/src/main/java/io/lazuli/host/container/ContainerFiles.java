@@ -120,7 +120,8 @@ public final class ContainerFiles {
         String target = quote(volume.toAbsolutePath());
         shell.run("volume '" + mount.name() + "' cannot be filled from the image",
                 "if [ -d " + source + " ]; then cp -a " + source + "/. " + target + "; elif [ -e " + source + " ];"
-                        + " then echo 'the image has a file at its path'; false; else chmod 755 " + target + "; fi");
+                        + " then echo 'the image has a file at its path; a volume is a directory, so name the one above'; false;"
+                        + " else chmod 755 " + target + "; fi");
     }
 
     /** What the node's user owns there becomes the image user's. */

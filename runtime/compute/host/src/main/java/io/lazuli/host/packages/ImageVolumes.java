@@ -1,5 +1,6 @@
 package io.lazuli.host.packages;
 
+import com.typesafe.config.ConfigObject;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.VolumeMount;
 import io.lazuli.host.packages.InvalidPackageException.Code;
@@ -12,16 +13,36 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** How the paths that an image declares with {@code VOLUME} become volumes. */
-final class ImageVolumes {
+public final class ImageVolumes {
 
     private ImageVolumes() {}
+
+    /** Whether it has a name that a {@code VOLUME} at its path can get. */
+    public static boolean isNamedAfterPath(VolumeMount mount) {
+        return mount.name().equals(ImageLock.volumeName(mount.path())) || mount.name().equals(secondName(mount.path()));
+    }
+
+    /** See {@link PackageManifest#imageVolumes}. */
+    static Map<String, List<String>> declared(List<RoleManifest> roles, ImageLock lock) {
+        return roles.stream().filter(role -> role.options().hasImage()).collect(Collectors.toMap(
+                RoleManifest::name, role -> lock.images().get(role.options().image().reference()).volumes()));
+    }
+
+    /** See {@link PackageManifest#volumeNames}. @param keys those of all roles */
+    static Map<String, List<String>> names(List<RoleManifest> roles, ConfigObject keys) {
+        return roles.stream().filter(role -> role.options().hasImage()).collect(Collectors.toMap(RoleManifest::name,
+                role -> keys.get(role.name()) instanceof ConfigObject own
+                        && own.get(VolumeConf.VOLUMES) instanceof ConfigObject block
+                        ? block.keySet().stream().sorted().toList() : List.of()));
+    }
 
     /** The path of a volume that a role names. Without a path of its own it is the {@code VOLUME} of that name. */
     static String path(SettingsReader volume, String name, List<String> declared) {
         String text = volume.has(VolumeConf.PATH) ? volume.string(VolumeConf.PATH)
                 : declared.stream().filter(path -> ImageLock.volumeName(path).equals(name) || secondName(path).equals(name))
                         .findFirst().orElseThrow(() -> volume.wrong(VolumeConf.PATH, "is missing, and the image has no such"
-                                + " VOLUME; name the directory, as in --volume " + name + "=/var/lib/app"));
+                                + " VOLUME; name the directory, as in --volume " + name + "=/var/lib/app, or with 'path' if"
+                                + " service.conf has the volume. 'lazuli config NAME' shows the paths of a deployment"));
         return VolumePaths.inImage(volume, VolumeConf.PATH, text);
     }
 

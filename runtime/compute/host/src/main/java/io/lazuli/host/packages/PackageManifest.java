@@ -17,11 +17,25 @@ import java.util.stream.Collectors;
  * What a role package holds: its roles, in the order of their names. Immutable; made by {@link RolePackage#read}.
  *
  * @param name that the package gives its deployment; empty if it gives none
+ * @param imageVolumes the paths that the images of its roles declare with {@code VOLUME}, by role
+ * @param volumeNames the names in the {@code volumes} of its roles with images, also those that are off, by role
  */
-public record PackageManifest(List<RoleManifest> roles, String name) implements WireMessage {
+public record PackageManifest(List<RoleManifest> roles, String name, Map<String, List<String>> imageVolumes,
+        Map<String, List<String>> volumeNames) implements WireMessage {
 
     public PackageManifest {
         roles = List.copyOf(roles);
+        imageVolumes = Map.copyOf(imageVolumes);
+        volumeNames = Map.copyOf(volumeNames);
+    }
+
+    /** Of a package without images. */
+    public PackageManifest(List<RoleManifest> roles, String name) {
+        this(roles, name, Map.of(), Map.of());
+    }
+
+    PackageManifest withRoles(List<RoleManifest> others) {
+        return new PackageManifest(others, name, imageVolumes, volumeNames);
     }
 
     public Optional<RoleManifest> role(String name) {
@@ -44,7 +58,7 @@ public record PackageManifest(List<RoleManifest> roles, String name) implements 
         for (RoleManifest role : roles) {
             deployed.add(deployed(role, counts.getOrDefault(role.name(), role.instances()), settings.getOrDefault(role.name(), Map.of())));
         }
-        return new PackageManifest(deployed, name);
+        return withRoles(deployed);
     }
 
     public void checkRoles(Set<String> names) throws InvalidPackageException {

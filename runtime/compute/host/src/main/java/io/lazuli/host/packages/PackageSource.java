@@ -3,6 +3,7 @@ package io.lazuli.host.packages;
 import io.lazuli.host.PackageFetcher;
 import io.lazuli.host.PageContent;
 import io.lazuli.host.PageFile;
+import io.lazuli.host.site.PathKind;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,9 @@ public interface PackageSource extends PackageFetcher {
 
     /** Which of the files that can give a folder its roles it has, as {@code RoleFinder.roleFileAt} names them. */
     CompletionStage<Set<String>> roleFiles(String digest);
+
+    /** Tells what the package has at a relative path, without fetching it. */
+    CompletionStage<PathKind> kindAt(String digest, String path);
 
     /** All that may be deleted if nobody needs it. */
     CompletionStage<List<Stored>> list();

@@ -100,7 +100,7 @@ final class ServiceConf {
             PackageManifest manifest = keys.isEmpty() ? packaged : withKeys(root, defaultCode, keys);
             // A key that is set by hand does not change the heap of any role.
             return sharesHeap(packaged) ? manifest
-                    : new PackageManifest(manifest.roles().stream().map(ServiceConf::withOwnHeap).toList(), manifest.name());
+                    : manifest.withRoles(manifest.roles().stream().map(ServiceConf::withOwnHeap).toList());
         } catch (ConfigException e) {
             throw invalid(oneLine(e.getMessage()));
         } catch (SettingsException e) {
@@ -161,7 +161,8 @@ final class ServiceConf {
         List<RoleManifest> linked =
                 VolumeConf.withOwners(top, DependencyConf.withAwaitedJobs(top, JobConf.withMigrations(top, manifests)));
         DependencyConf.checkOwners(top, linked);
-        return new PackageManifest(DatabaseConf.added(top, bindings, linked), name(root));
+        return new PackageManifest(DatabaseConf.added(top, bindings, linked), name(root),
+                ImageVolumes.declared(linked, lock), ImageVolumes.names(linked, byName));
     }
 
     private static ImageLock lock(ConfigObject root) throws InvalidPackageException {

@@ -6,6 +6,7 @@ import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.packages.PackageFiles;
 import io.lazuli.host.sandbox.Sandbox;
 import io.lazuli.host.volume.InstanceVolumes;
+import io.lazuli.packing.ApplicationLayer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -18,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Puts the volumes of one run where its program expects them. A bind mount exists only in the run's namespace, and a sweep
@@ -29,6 +31,8 @@ final class VolumeMounts {
     private final Optional<Sandbox> sandbox;
     /** As the program sees them, with the package's links resolved. */
     private final Map<VolumeMount, Path> points = new LinkedHashMap<>();
+    /** A sandbox also shows the volumes of the package below {@code /app}, as an image does, where nothing else is. */
+    private final Map<VolumeMount, Path> aliases = new HashMap<>();
     /** The targets of the links that stand for mounts. */
     private final Map<VolumeMount, Path> links = new LinkedHashMap<>();
 
@@ -54,6 +58,16 @@ final class VolumeMounts {
             });
             points.put(mount, point);
         }
+        for (VolumeMount mount : mounts) {
+            if (sandbox.isPresent() && mount.isInPackage()) {
+                Path alias = PackageFiles.resolve(Path.of(ApplicationLayer.DIRECTORY), mount.path());
+                if (fitsCommandLine(alias) && sandbox.get().mountProblem(alias).isEmpty() && Stream
+                        .concat(points.values().stream(), Stream.of(files.directory().toRealPath(), files.directory()))
+                        .noneMatch(taken -> alias.startsWith(taken) || taken.startsWith(alias))) {
+                    aliases.put(mount, alias);
+                }
+            }
+        }
     }
 
     static Path outsidePackage(VolumeMount mount) {
@@ -77,7 +91,8 @@ final class VolumeMounts {
             existing = existing.getParent();
         }
         if (!Files.isDirectory(existing)) {
-            throw refusal(mount, "'" + top.relativize(existing) + "' in the package is not a directory");
+            throw refusal(mount, "'" + top.relativize(existing) + "' in the package is not a directory; let the program"
+                    + " keep its files in a directory, and make that the volume");
         }
         Path real = existing.toRealPath().resolve(existing.relativize(wanted));
         if (!real.startsWith(top) || real.equals(top)) {
@@ -106,6 +121,10 @@ final class VolumeMounts {
             } else {
                 Files.createSymbolicLink(point, volume);
                 links.put(mount, volume);
+            }
+            if (aliases.containsKey(mount)) {
+                sandbox.orElseThrow().mount(aliases.get(mount), volume);
+                seen.put(aliases.get(mount), volume);
             }
         }
         return new RunFiles(files.directory(), files.folder(), files.overlay().map(overlay -> overlay.with(binds)), seen);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Reads the pages that gateways show from a package. It reads only the list of entries and the page, and blocks. */
 public final class PackagePages {
@@ -32,6 +33,17 @@ public final class PackagePages {
         String named = MediaTypes.of(page.path());
         String type = named.equals(MediaTypes.UNKNOWN) ? MediaTypes.HTML : named;
         return new PageContent(type.startsWith("text/") ? MediaTypes.withCharset(type, bytes) : type, bytes);
+    }
+
+    /** What the package has at a relative path. It follows links only to files. */
+    public static PathKind kindAt(ZipSource zip, String path) throws IOException {
+        if (find(zip, List.of(normalized(path)), 0).isPresent()) {
+            return PathKind.FILE;
+        }
+        String prefix = normalized(path) + "/";
+        AtomicBoolean found = new AtomicBoolean();
+        ZipIndex.read(zip, false, (written, entry) -> found.compareAndSet(false, (normalized(written) + "/").startsWith(prefix)));
+        return found.get() ? PathKind.DIRECTORY : PathKind.ABSENT;
     }
 
     /** Returns the file at the first of the paths that has one. */

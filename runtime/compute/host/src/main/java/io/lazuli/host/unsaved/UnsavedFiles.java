@@ -182,7 +182,7 @@ public final class UnsavedFiles implements WriteWatch {
                 run, added.stream().filter(mount -> !old.contains(mount.name())).map(VolumeMount::path).toList(), overdue);
         return new UnsavedSearch.Finding(run.key(), found.paths().stream()
                 .map(place -> new UnsavedPath(one.mask().apply(place.path()), place.kind())).toList(),
-                found.complete() && known.isPresent());
+                found.complete() && known.isPresent(), FilesAtVolumes.of(run, added.stream().map(VolumeMount::path).toList()));
     }
 
     private Optional<Set<String>> oldVolumesOf(Active one) {

@@ -22,8 +22,17 @@ public final class UnsavedSearch {
 
     public record Request(List<Replaced> copies, ActorRef<Reply> replyTo) implements WireMessage {}
 
-    /** @param complete false if a limit or an error has hidden a part of its files */
-    public record Finding(InstanceKey key, List<UnsavedPath> paths, boolean complete) implements WireMessage {}
+    /**
+     * @param complete false if a limit or an error has hidden a part of its files
+     * @param filesAtVolumes the paths of its successor's new volumes at which it has written a file
+     */
+    public record Finding(InstanceKey key, List<UnsavedPath> paths, boolean complete, List<String> filesAtVolumes)
+            implements WireMessage {
+
+        public Finding(InstanceKey key, List<UnsavedPath> paths, boolean complete) {
+            this(key, paths, complete, List.of());
+        }
+    }
 
     /** It has a finding for each of the copies that the node runs. */
     public record Reply(List<Finding> findings) implements WireMessage {}

@@ -139,6 +139,20 @@ class ProgramVolumesTest extends AgentFixture {
     }
 
     @Test
+    void aSandboxShowsAVolumeOfThePackageBelowAppUnlessAnotherIsThere() {
+        sandbox = true;
+        large = true;
+        run("touch /app/data/first", "data");
+        run("touch /app/data/second", "data", "/app");
+        run("touch /app/data/sub/third", "data", "/app/data/sub");
+
+        assertTrue(Files.exists(volumes.data("v-0").resolve("first")));
+        assertFalse(Files.exists(volumes.data("v-0").resolve("second")));
+        assertTrue(Files.exists(volumes.data("v-1").resolve("third")));
+        assertFalse(Files.exists(volumes.data("v-1").resolve("data")));
+    }
+
+    @Test
     void filesGoNeitherToAnotherDeploymentNorIntoAVolumeThatExists() {
         run("touch data/private");
         assign(1, script("echo has $(ls data)", "data").ofDeployment(1, false));

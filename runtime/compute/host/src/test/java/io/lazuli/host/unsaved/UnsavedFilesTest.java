@@ -109,6 +109,15 @@ class UnsavedFilesTest {
     }
 
     @Test
+    void aFileAtThePathOfAVolumeIsFoundButNotThroughALink() throws IOException {
+        write("db/main", "~/.app/state");
+        Files.createSymbolicLink(run.directory().resolve("link"), Path.of("db"));
+
+        assertEquals(List.of("db/main", "~/.app/state", "/tmp/.app/state"), FilesAtVolumes.of(run,
+                List.of("db", "db/main", "db/none", "link/main", "/db/main", "~/.app", "~/.app/state", "/tmp/.app/state")));
+    }
+
+    @Test
     void onlyANewVolumeOfTheSuccessorKeepsFiles() throws IOException {
         write("data/a", "storage/a");
         UnsavedFiles files = node();

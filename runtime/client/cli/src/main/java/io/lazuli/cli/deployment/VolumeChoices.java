@@ -1,0 +1,52 @@
+package io.lazuli.cli.deployment;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Turns the flags between which the cloud asks a person to choose into whole commands. Pure. */
+final class VolumeChoices {
+
+    private static final Pattern CHOICE = Pattern.compile("(?m)^  (--(?:no-)?volume .*)(  # [a-z ]+)$");
+    private static final Pattern JOINED = Pattern.compile("(--(?:token|set|build-set)=)(.*)", Pattern.DOTALL);
+    private static final List<String> WITH_PRIVATE_VALUE = List.of("--token", "--set", "--build-set");
+    /** A shell refuses it, so nobody pastes it by mistake. */
+    private static final String PLACEHOLDER = "<value>";
+
+    private VolumeChoices() {}
+
+    /**
+     * Returns the refusal with a command in the place of each flag. Tokens and the values of settings are left out.
+     *
+     * @param arguments of the command that was refused
+     */
+    static String asCommands(String refusal, List<String> arguments) {
+        int dashes = arguments.contains("--") ? arguments.indexOf("--") : arguments.size();
+        List<String> before = new ArrayList<>(List.of("lazuli"));
+        for (int at = 0; at < dashes; at++) {
+            Matcher joined = JOINED.matcher(arguments.get(at));
+            if (at > 0 && WITH_PRIVATE_VALUE.contains(arguments.get(at - 1))) {
+                before.add(masked(arguments.get(at - 1), arguments.get(at)));
+            } else {
+                before.add(joined.matches()
+                        ? joined.group(1) + masked(joined.group(1), joined.group(2)) : quoted(arguments.get(at)));
+            }
+        }
+        StringBuilder after = new StringBuilder();
+        arguments.subList(dashes, arguments.size()).forEach(word -> after.append(' ').append(quoted(word)));
+        return CHOICE.matcher(refusal).replaceAll(choice ->
+                Matcher.quoteReplacement("  " + String.join(" ", before) + " " + choice.group(1) + after + choice.group(2)));
+    }
+
+    private static String masked(String option, String value) {
+        if (option.startsWith("--token")) {
+            return PLACEHOLDER;
+        }
+        return value.contains("=") ? quoted(value.substring(0, value.indexOf('=') + 1)) + PLACEHOLDER : quoted(value);
+    }
+
+    private static String quoted(String word) {
+        return word.matches("[\\w./:=@+,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+}
