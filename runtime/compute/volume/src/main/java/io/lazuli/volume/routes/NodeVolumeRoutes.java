@@ -19,7 +19,7 @@ public final class NodeVolumeRoutes implements Service {
     @Override
     public void start(ServiceContext node) {
         node.routes(routes -> new VolumeRoutes(new CloudVolumeService(node.require(VolumeCatalog.class),
-                new SnapshotFiles(node.require(VolumePacks.class), node.formatLevel()), node.require(FabricService.class),
-                node.require(Hooks.CloudNodes.class), node.clock())).addTo(routes));
+                new SnapshotFiles(node.require(VolumePacks.class), node.formatLevel(), node.place().directory()),
+                node.require(FabricService.class), node.require(Hooks.CloudNodes.class), node.clock())).addTo(routes));
     }
 }

@@ -13,6 +13,7 @@ import io.lazuli.volume.snapshot.TarImport;
 import io.lazuli.volume.store.VolumePacks;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -31,6 +32,7 @@ final class SnapshotFiles {
 
     private final VolumePacks packs;
     private final FormatLevel level;
+    private final Path spoolDirectory;
     private final TransferPlaces downloads = new TransferPlaces(MAX_DOWNLOADS);
     private final TransferPlaces uploads = new TransferPlaces(MAX_UPLOADS);
 
@@ -39,9 +41,10 @@ final class SnapshotFiles {
         T run() throws IOException;
     }
 
-    SnapshotFiles(VolumePacks packs, FormatLevel level) {
+    SnapshotFiles(VolumePacks packs, FormatLevel level, Path spoolDirectory) {
         this.packs = packs;
         this.level = level;
+        this.spoolDirectory = spoolDirectory;
     }
 
     /** A path as a person gives it, in the form of {@link SnapshotReader}. */
@@ -78,7 +81,7 @@ final class SnapshotFiles {
         Optional<SnapshotRoot> base = upload.replace() ? Optional.empty() : volume.newest().map(Snapshot::root);
         return within(uploads, volume, () -> {
             SnapshotRoot root = TarImport.store(packs.of(volume.id(), tag), base, normalize(upload.path()), tar, maxBytes,
-                    hasOwners(volume), level);
+                    hasOwners(volume), level, spoolDirectory);
             // A client may still break off, as when the checksum of gzip is wrong.
             if (tar.readNBytes(MAX_PADDING_BYTES).length == MAX_PADDING_BYTES) {
                 throw ApiException.invalid("the upload goes on after the end of its tar");

@@ -69,7 +69,10 @@ final class AttributeScan {
                 return false;
             }
             tree.setAttributes(inode, DiskAttributes.read(held, tree.owners));
-            return true;
+        } catch (Limits.ExceededException e) {
+            // The scan goes on, so that the volume is measured and its instance runs. Only a capture fails.
+            tree.setMissingAttributes(inode, e.getMessage());
         }
+        return true;
     }
 }

@@ -3,6 +3,7 @@ package io.lazuli.volume.snapshot;
 import io.lazuli.fabric.volume.SnapshotRoot;
 import io.lazuli.host.volume.VolumeWriter;
 import io.lazuli.volume.snapshot.linux.FileClock;
+import io.lazuli.volume.snapshot.linux.Modes;
 import io.lazuli.volume.snapshot.linux.OpenFiles;
 import java.io.IOException;
 import java.util.HashSet;
@@ -45,6 +46,11 @@ final class DirectoryCapture implements AutoCloseable {
         tree.needsWalk |= walks;
         tree.doubtLateWrites(FileClock.nowNanos());
         new Scan(tree, false).refresh();
+        tree.compactSpool();
+        if (tree.doubtAttributes(inode -> inode.attributes.isMissing())) {
+            // The spool may have room for them by now.
+            new Scan(tree, false).examineSuspects();
+        }
         return index.binding.isEmpty() && baseRoot.isPresent() && !tree.postponed.isEmpty();
     }
 
@@ -96,6 +102,7 @@ final class DirectoryCapture implements AutoCloseable {
         tree.suspect(open);
         tree.heldInPause = open.held();
         scanPaused();
+        tree.checkAttributes();
         List<Inode> unread = tree.unreadFiles();
         long beforeNanos = FileClock.nowNanos();
         long nowNanos = unread.stream().allMatch(file -> FileClock.isSettled(file.ctimeNanos, beforeNanos)) ? beforeNanos
@@ -124,7 +131,11 @@ final class DirectoryCapture implements AutoCloseable {
         if (tree.hasOwnEvents) {
             tree.hasOwnEvents = false;
             tree.watches.discard();
-            tree.needsWalk |= !pause.hasHeld();
+            if (!pause.hasHeld()) {
+                tree.needsWalk = true;
+                // The ctime of the node's own chmod may hide a change by a program.
+                tree.doubtAttributes(inode -> Modes.denies(inode.mode, Modes.OWNER_READ));
+            }
         }
     }
 
@@ -138,7 +149,7 @@ final class DirectoryCapture implements AutoCloseable {
     /** Stores the tree as the last pause has left it. */
     SnapshotRoot store() throws IOException {
         boolean isUnchanged = base.isPresent() && packs.writtenBytes() == 0
-                && TreeWriter.matches(tree.top, base.get().manifest(), base.get().listings());
+                && TreeWriter.matches(tree.top, tree.spool, base.get().manifest(), base.get().listings());
         try {
             Binding stored = isUnchanged ? base.get() : write();
             tree.doubtLateWrites(FileClock.nowNanos());
@@ -154,8 +165,8 @@ final class DirectoryCapture implements AutoCloseable {
         packs.uploadSpool();
         Compaction compaction = base.isEmpty() ? Compaction.NONE
                 : Compaction.plan(base.get().manifest(), packs.writtenBytes(), index.tuning.packBytes());
-        TreeWriter.Written written = new TreeWriter(packs, base.map(Binding::listings).orElse(Map.of()), compaction.packs(),
-                new PageCache(basePacks(), this::readCompacted)).write(tree.top);
+        TreeWriter.Written written = new TreeWriter(packs, tree.spool, base.map(Binding::listings).orElse(Map.of()),
+                compaction.packs(), new PageCache(basePacks(), this::readCompacted)).write(tree.top);
         PackWriter.Stored stored = packs.finish(written, compaction.creditBytes());
         return new Binding(stored.root(), stored.manifest(), written.listings());
     }

@@ -75,7 +75,7 @@ final class DiskAttributes {
 
     private static List<String> keptNames(Descriptor inode) throws IOException {
         return inode.listAttributes().orElseThrow(() -> new Limits.ExceededException("the names of a file's extended attributes"
-                + " can have at most " + (Descriptor.MAX_ATTRIBUTE_VALUE_BYTES >> 10) + " KiB"))
+                + " can have at most " + (Descriptor.MAX_ATTRIBUTE_VALUE_BYTES >> 10) + " KiB; remove some"))
                 .stream().filter(DiskAttributes::isKept).toList();
     }
 

@@ -4,7 +4,6 @@ import io.lazuli.volume.snapshot.linux.Descriptor;
 import io.lazuli.volume.snapshot.linux.Modes;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,6 +22,10 @@ final class ExtendedAttributes {
      */
     record Content(Acl accessAcl, Acl defaultAcl, SortedMap<String, byte[]> user) {
 
+        boolean isEmpty() {
+            return !accessAcl.hasMask() && defaultAcl.isEmpty() && user.isEmpty();
+        }
+
         /** Whether Linux lets an inode of this type have them. */
         boolean fits(int type) {
             return type == Modes.DIRECTORY || (defaultAcl.isEmpty()
@@ -31,7 +34,6 @@ final class ExtendedAttributes {
     }
 
     static final ExtendedAttributes NONE = new ExtendedAttributes(new byte[0]);
-    static final Comparator<ExtendedAttributes> ORDER = Comparator.comparing(each -> each.bytes, Arrays::compare);
 
     private final byte[] bytes;
 
@@ -41,10 +43,10 @@ final class ExtendedAttributes {
 
     /** The names must be valid. */
     static ExtendedAttributes of(Content content) throws Limits.ExceededException {
-        Acl access = content.accessAcl.hasMask() ? content.accessAcl.withMode(0) : Acl.NONE;
-        if (access.isEmpty() && content.defaultAcl.isEmpty() && content.user.isEmpty()) {
+        if (content.isEmpty()) {
             return NONE;
         }
+        Acl access = content.accessAcl.hasMask() ? content.accessAcl.withMode(0) : Acl.NONE;
         Encoder out = new Encoder();
         access.encode(out);
         content.defaultAcl.encode(out);
@@ -56,6 +58,11 @@ final class ExtendedAttributes {
         return new ExtendedAttributes(Arrays.copyOf(out.array(), out.size()));
     }
 
+    /** Takes over what {@link #storedForm} has given. */
+    static ExtendedAttributes ofStoredForm(byte[] bytes) {
+        return new ExtendedAttributes(bytes);
+    }
+
     static boolean isValidUserName(String name) {
         return name.startsWith(Descriptor.USER_NAMESPACE) && name.length() > Descriptor.USER_NAMESPACE.length()
                 && name.length() <= Limits.MAX_NAME_BYTES && name.indexOf('\0') < 0;
@@ -64,7 +71,8 @@ final class ExtendedAttributes {
     /** @param type of the inode */
     static ExtendedAttributes decode(Decoder in, int type) throws SnapshotDamagedException {
         ExtendedAttributes decoded = new ExtendedAttributes(in.bytes(Limits.MAX_ATTRIBUTES_BYTES));
-        Decoder.require(!decoded.isEmpty() && decoded.parse().fits(type), "an entry has attributes that it cannot have");
+        Content content = decoded.parse();
+        Decoder.require(!content.isEmpty() && content.fits(type), "an entry has attributes that it cannot have");
         return decoded;
     }
 
@@ -100,6 +108,11 @@ final class ExtendedAttributes {
 
     boolean isEmpty() {
         return bytes.length == 0;
+    }
+
+    /** It must not be changed. */
+    byte[] storedForm() {
+        return bytes;
     }
 
     int storedBytes() {

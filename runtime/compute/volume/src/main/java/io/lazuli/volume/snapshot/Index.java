@@ -20,6 +20,7 @@ final class Index implements AutoCloseable {
     private static final int BROKER_COST_FACTOR = 10;
 
     final Tuning tuning;
+    final Path state;
     final LocalPacks local;
     LiveTree tree;
     /** Empty while the files may refer to packs that no snapshot has. */
@@ -34,10 +35,11 @@ final class Index implements AutoCloseable {
 
     Index(Path data, Path state, VolumeOwners owners, Tuning tuning) throws IOException {
         this.data = data;
+        this.state = state;
         this.tuning = tuning;
         local = new LocalPacks(state.resolve("packs"));
         stamps = new StampFile(state.resolve("stamps"));
-        tree = new LiveTree(data, owners);
+        tree = new LiveTree(data, state, owners);
         distrustEvents();
     }
 
@@ -54,7 +56,7 @@ final class Index implements AutoCloseable {
 
     /** Frees the heap that a tree has taken before it passed a limit. */
     void forgetTree() throws IOException {
-        LiveTree empty = new LiveTree(data, tree.owners);
+        LiveTree empty = new LiveTree(data, state, tree.owners);
         if (tree.keepsAttributes()) {
             empty.keepAttributes();
         }

@@ -2,7 +2,6 @@ package io.lazuli.volume.snapshot;
 
 import io.lazuli.volume.snapshot.linux.Modes;
 import io.lazuli.volume.snapshot.linux.Stat;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
@@ -56,8 +55,7 @@ sealed class Inode permits Directory {
     long lengthBytes;
     /** Of a file. Unless it is trusted, it is only what the next reading compares with. */
     Chunk content;
-    /** Once it is in a tree, only {@link #setAttributes} may change them. */
-    ExtendedAttributes attributes = ExtendedAttributes.NONE;
+    AttributeSpool.Ref attributes = AttributeSpool.Ref.NONE;
     /** Whether each change of the attributes since their reading has changed the stamp. */
     boolean hasTrustedAttributes;
     /** Null for the top, and for what was deleted. */
@@ -102,14 +100,9 @@ sealed class Inode permits Directory {
         return name != null && name.others != null;
     }
 
-    /** For the top, or an inode that has a name. */
-    void setAttributes(ExtendedAttributes changed, HeapShare heap) throws IOException {
-        if (!changed.equals(attributes)) {
-            int names = hasSeveralNames() ? name.others.size() + 1 : 1;
-            heap.release(attributes, names);
-            attributes = heap.acquire(changed, names);
-            heap.checkGrowth();
-        }
+    /** The top has one too. */
+    int countNames() {
+        return hasSeveralNames() ? name.others.size() + 1 : 1;
     }
 
     boolean isKnownToHold(StoredEntry file) {

@@ -55,16 +55,20 @@ public final class Limits {
 
     static void checkAttributes(int count, long lengthBytes) throws ExceededException {
         if (count > MAX_ATTRIBUTES || lengthBytes > MAX_ATTRIBUTES_BYTES) {
-            throw new ExceededException("a file in a volume can have at most " + MAX_ATTRIBUTES + " extended attributes, with "
-                    + (MAX_ATTRIBUTES_BYTES >> 10) + " KiB in all");
+            throw new ExceededException("a file in a snapshot can have at most " + MAX_ATTRIBUTES + " extended attributes, with "
+                    + (MAX_ATTRIBUTES_BYTES >> 10) + " KiB in all; remove some");
         }
     }
 
     static void checkAllAttributes(long lengthBytes) throws ExceededException {
         if (lengthBytes > MAX_ALL_ATTRIBUTES_BYTES) {
-            throw new ExceededException(
-                    "a volume can have at most " + (MAX_ALL_ATTRIBUTES_BYTES >> 20) + " MiB of extended attributes and ACLs");
+            throw tooManyAttributes();
         }
+    }
+
+    static ExceededException tooManyAttributes() {
+        return new ExceededException("a snapshot can have at most " + (MAX_ALL_ATTRIBUTES_BYTES >> 20)
+                + " MiB of extended attributes and ACLs; remove some");
     }
 
     static void checkLength(long lengthBytes) throws ExceededException {

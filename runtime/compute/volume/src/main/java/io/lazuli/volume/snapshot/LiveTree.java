@@ -6,6 +6,7 @@ import io.lazuli.volume.snapshot.linux.Modes;
 import io.lazuli.volume.snapshot.linux.OpenFiles;
 import io.lazuli.volume.snapshot.linux.Stat;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** What the node knows of a volume's directory. It is exact after a scan during which nobody has written. */
 final class LiveTree implements AutoCloseable {
@@ -26,6 +28,7 @@ final class LiveTree implements AutoCloseable {
     final Directory top = new Directory(Modes.DIRECTORY);
     final InodeTable inodes = new InodeTable();
     final Watches watches;
+    final AttributeSpool spool;
     /** Directories that a scan could not finish while others wrote. */
     final Set<Directory> postponed = new HashSet<>();
     /** Whether events were lost, so that only a walk makes it exact. */
@@ -45,8 +48,9 @@ final class LiveTree implements AutoCloseable {
     /** Whether the ids in the ACLs were translated with the ranges of images. */
     private boolean hadImageIds;
 
-    LiveTree(Path data, VolumeOwners owners) throws IOException {
+    LiveTree(Path data, Path state, VolumeOwners owners) throws IOException {
         this.owners = owners;
+        spool = new AttributeSpool(state);
         path = Descriptor.nameOf(data);
         try (Descriptor directory = Descriptor.PATHS.openPath(path)) {
             kind = directory.fileSystemKind();
@@ -92,9 +96,65 @@ final class LiveTree implements AutoCloseable {
         keepsAttributes = true;
     }
 
-    void setAttributes(Inode inode, ExtendedAttributes attributes) throws IOException {
-        hasChanged |= !attributes.equals(inode.attributes);
-        inode.setAttributes(attributes, heap);
+    void setAttributes(Inode inode, ExtendedAttributes attributes) {
+        if (inode.attributes.matches(attributes)) {
+            return;
+        }
+        try {
+            inode.attributes = spool.put(attributes);
+            hasChanged = true;
+        } catch (Limits.ExceededException e) {
+            setMissingAttributes(inode, e.getMessage());
+        } catch (IOException e) {
+            setMissingAttributes(inode, "the node cannot copy extended attributes to its disk: " + e.getMessage());
+        }
+    }
+
+    /** @param problem with which captures fail from now on */
+    void setMissingAttributes(Inode inode, String problem) {
+        inode.attributes = AttributeSpool.Ref.missing(problem);
+        hasChanged = true;
+    }
+
+    /** Makes the next scan read the attributes of these inodes again. Returns whether there are any. */
+    boolean doubtAttributes(Predicate<Inode> filter) {
+        List<Inode> doubted = selectWithTop(filter);
+        for (Inode inode : doubted) {
+            inode.hasTrustedAttributes = false;
+            inode.suspect();
+        }
+        return !doubted.isEmpty();
+    }
+
+    void compactSpool() {
+        spool.compact(selectWithTop(inode -> !inode.attributes.isEmpty()).stream().map(inode -> inode.attributes).toList());
+    }
+
+    /** Fails if no snapshot can have the attributes. Only the exception's file, which goes to the log, names an entry. */
+    void checkAttributes() throws IOException {
+        long lengthBytes = 0;
+        for (Inode inode : selectWithTop(each -> !each.attributes.isEmpty())) {
+            if (inode.attributes.isMissing()) {
+                throw new FileSystemException(Names.escape(pathOf(inode)), null, inode.attributes.problem());
+            }
+            lengthBytes += (long) inode.countNames() * inode.attributes.lengthBytes();
+        }
+        if (lengthBytes > Limits.MAX_ALL_ATTRIBUTES_BYTES) {
+            // An ExceededException would discard the tree, and so cost a walk for each attempt.
+            throw new IOException(Limits.tooManyAttributes().getMessage());
+        }
+    }
+
+    private List<Inode> selectWithTop(Predicate<Inode> filter) {
+        List<Inode> selected = inodes.select(filter);
+        if (filter.test(top)) {
+            selected.add(top);
+        }
+        return selected;
+    }
+
+    private byte[] pathOf(Inode inode) {
+        return inode.name == null ? path : Names.join(pathOf(inode.name.parent), inode.name.bytes);
     }
 
     void takeEvents() {
@@ -102,11 +162,7 @@ final class LiveTree implements AutoCloseable {
         if (hadImageIds != owners.hasImageIds()) {
             // The same ACL has other stored ids now.
             hadImageIds = !hadImageIds;
-            top.hasTrustedAttributes = false;
-            for (Inode inode : inodes.select(each -> !each.attributes.isEmpty())) {
-                inode.hasTrustedAttributes = false;
-                inode.suspect();
-            }
+            doubtAttributes(inode -> !inode.attributes.isEmpty());
         }
     }
 
@@ -225,5 +281,6 @@ final class LiveTree implements AutoCloseable {
     public void close() {
         watches.close();
         heap.close();
+        spool.close();
     }
 }

@@ -27,7 +27,7 @@ final class Restore {
 
     /** @param attributes empty if the inode has the right ones */
     private record Metadata(Cursor.Place place, int mode, Owner owner, long mtimeNanos,
-            Optional<ExtendedAttributes> attributes) {}
+            Optional<AttributeSpool.Ref> attributes) {}
 
     private final Chunk.Source source;
     /** Has the block maps of the files that are there. */
@@ -37,6 +37,8 @@ final class Restore {
     private final VolumeOwners owners;
     private final Cursor cursor;
     private final HeapShare heap;
+    /** Has the attributes of {@link #metadata}. */
+    private final AttributeSpool spool;
     private final boolean isRoot = Libc.isRoot();
     private final Map<Long, LinkGroup> linkGroups = new HashMap<>();
     private final Set<Inode> taken = new HashSet<>();
@@ -44,7 +46,7 @@ final class Restore {
     private final List<Metadata> metadata = new ArrayList<>();
 
     private Restore(Chunk.Source source, Optional<Chunk.Source> known, BlockFetcher fetcher, LiveTree tree, Cursor cursor,
-            HeapShare heap) {
+            HeapShare heap, AttributeSpool spool) {
         this.source = source;
         this.known = known;
         this.fetcher = fetcher;
@@ -52,6 +54,7 @@ final class Restore {
         this.owners = tree.owners;
         this.cursor = cursor;
         this.heap = heap;
+        this.spool = spool;
     }
 
     @SuppressWarnings("try")
@@ -81,9 +84,10 @@ final class Restore {
         // Damage in a part that this snapshot does not need must not stop it. Each chunk is checked when it is read.
         index.local.fetchTrees(store, manifest);
         LiveTree tree = scanOrEmpty(index);
-        try (Cursor cursor = new Cursor(tree.owners.paths()); HeapShare heap = new HeapShare()) {
+        try (Cursor cursor = new Cursor(tree.owners.paths()); HeapShare heap = new HeapShare();
+                AttributeSpool spool = new AttributeSpool(index.state)) {
             new Restore(new PageCache(manifest.packs(), index.local), known, new BlockFetcher(store, manifest), tree, cursor,
-                    heap).apply(manifest.top());
+                    heap, spool).apply(manifest.top());
         }
         new Scan(tree, true).refresh();
         Binding binding = Binding.bind(tree, root, manifest, index.local);
@@ -98,6 +102,8 @@ final class Restore {
 
     /** A restore is also the way out for a directory that has passed a limit of its own. */
     private static LiveTree scanOrEmpty(Index index) throws IOException {
+        index.tree.compactSpool();
+        index.tree.doubtAttributes(inode -> inode.attributes.isMissing());
         try {
             new Scan(index.tree, true).refresh();
         } catch (Limits.ExceededException e) {
@@ -117,7 +123,7 @@ final class Restore {
             Descriptor parent = cursor.parentOf(each.place);
             if (each.attributes.isPresent()) {
                 try (Descriptor inode = parent.openPath(each.place.name())) {
-                    DiskAttributes.write(inode, each.attributes.get(), owners);
+                    DiskAttributes.write(inode, spool.get(each.attributes.get()), owners);
                 }
             }
             // A change of the owner clears the setuid and setgid bits.
@@ -192,16 +198,19 @@ final class Restore {
 
     /** A new entry would inherit the default ACL of its directory. So the directory gets its attributes again at the end. */
     private void preventInheritance(Descriptor directory, Directory present) throws IOException {
-        if (present != null && present.attributes.hasDefaultAcl()) {
+        if (present != null && (present.attributes.isMissing() || tree.spool.get(present.attributes).hasDefaultAcl())) {
             present.hasTrustedAttributes = false;
             DiskAttributes.write(directory, ExtendedAttributes.NONE, owners);
             tree.setAttributes(present, ExtendedAttributes.NONE);
         }
     }
 
-    /** An inode with another name is never changed, because that name may lie outside the volume. */
+    /**
+     * An inode with another name is never changed, because that name may lie outside the volume. Nor is one whose attributes
+     * have passed a limit, because the kernel may be unable to list them.
+     */
     private boolean canKeep(Descriptor parent, StoredEntry entry, Inode present) throws IOException {
-        if (present.type() != entry.type() || !Arrays.equals(present.target, entry.target())) {
+        if (present.type() != entry.type() || !Arrays.equals(present.target, entry.target()) || present.attributes.isMissing()) {
             return false;
         }
         return present instanceof Directory
@@ -216,7 +225,7 @@ final class Restore {
 
     /** @param present null if the inode was just made */
     private static boolean hasAttributesOf(StoredEntry entry, Inode present) {
-        return entry.attributes().equals(present == null ? ExtendedAttributes.NONE : present.attributes);
+        return present == null ? entry.attributes().isEmpty() : present.attributes.matches(entry.attributes());
     }
 
     private void create(Descriptor parent, Cursor.Place place, StoredEntry entry) throws IOException {
@@ -255,11 +264,8 @@ final class Restore {
     }
 
     private void setMetadataLater(Cursor.Place place, StoredEntry entry, Inode present) throws IOException {
-        Optional<ExtendedAttributes> attributes = Optional.empty();
-        if (!hasAttributesOf(entry, present)) {
-            attributes = Optional.of(heap.acquire(entry.attributes(), 1));
-            heap.checkGrowth();
-        }
+        Optional<AttributeSpool.Ref> attributes =
+                hasAttributesOf(entry, present) ? Optional.empty() : Optional.of(spool.put(entry.attributes()));
         metadata.add(new Metadata(place, modeOf(entry), entry.owner(), entry.mtimeNanos(), attributes));
     }
 

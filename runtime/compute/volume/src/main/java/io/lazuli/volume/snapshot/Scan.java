@@ -57,6 +57,8 @@ final class Scan {
         try {
             if (isExclusive) {
                 tree.postponed.forEach(Inode::suspect);
+            } else if (tree.spool.mayHaveMuchGarbage()) {
+                tree.compactSpool();
             }
             enterTop(visitor);
             if (tree.hasUnlinked() && !isExclusive) {

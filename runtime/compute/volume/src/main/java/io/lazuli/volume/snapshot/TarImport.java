@@ -8,6 +8,7 @@ import io.lazuli.volume.snapshot.tar.TarEntry;
 import io.lazuli.volume.snapshot.tar.TarReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +28,7 @@ public final class TarImport {
 
     private final Directory top = new Directory(IMPLIED_DIRECTORY_MODE);
     private final HeapShare heap;
+    private final AttributeSpool spool;
     private final BlockMapWriter maps;
     private final TarReader tar;
     private final byte[] prefix;
@@ -38,9 +40,10 @@ public final class TarImport {
     private boolean namesOwners;
     private long readBytes;
 
-    private TarImport(PackWriter packs, HeapShare heap, String path, InputStream tar, long maxBytes, boolean keepsOwners,
-            FormatLevel level) {
+    private TarImport(PackWriter packs, HeapShare heap, AttributeSpool spool, String path, InputStream tar, long maxBytes,
+            boolean keepsOwners, FormatLevel level) {
         this.heap = heap;
+        this.spool = spool;
         this.maps = new BlockMapWriter(packs, packs.blocks(), packs.trees());
         this.tar = new TarReader(tar);
         this.prefix = Names.unescape(path);
@@ -58,23 +61,25 @@ public final class TarImport {
      * @param keepsOwners whether the archive's ids are those of an image. An entry without an owner gets that of what it
      *     replaces, or of its directory
      * @param level of the cloud. Below {@link FormatLevel#ATTRIBUTES} an archive with attributes or ACLs is refused
+     * @param spoolDirectory its disk holds the attributes and ACLs meanwhile, up to 2 GiB
      * @throws IllegalArgumentException with a line for people, if the stream is no whole tar, leads outside, or passes a limit
      */
     @SuppressWarnings("try")
     public static SnapshotRoot store(PackStore packs, Optional<SnapshotRoot> base, String path, InputStream tar, long maxBytes,
-            boolean keepsOwners, FormatLevel level) throws IOException {
+            boolean keepsOwners, FormatLevel level, Path spoolDirectory) throws IOException {
         Optional<Manifest> manifest = base.isPresent() ? Optional.of(Manifest.read(packs, base.get())) : Optional.empty();
         try (TransferLane.Permit unused = TransferLane.forClient(maxBytes);
                 PackWriter writer = new PackWriter(packs, manifest, Optional.empty(), Tuning.DEFAULT);
-                HeapShare heap = new HeapShare()) {
-            TarImport tree = new TarImport(writer, heap, path, tar, maxBytes, keepsOwners, level);
+                HeapShare heap = new HeapShare();
+                AttributeSpool spool = new AttributeSpool(spoolDirectory)) {
+            TarImport tree = new TarImport(writer, heap, spool, path, tar, maxBytes, keepsOwners, level);
             Map<Chunk, Chunk> listings = new HashMap<>();
             if (manifest.isPresent()) {
-                tree.top.setAttributes(manifest.get().top().attributes(), heap);
+                tree.top.attributes = spool.put(manifest.get().top().attributes());
                 tree.load(TreeWriter.noting(writer, listings), manifest.get().top(), tree.top, 0, new HashMap<>());
             }
             tree.addAll();
-            TreeWriter.Written written = new TreeWriter(writer, listings, Set.of(), writer).write(tree.top);
+            TreeWriter.Written written = new TreeWriter(writer, spool, listings, Set.of(), writer).write(tree.top);
             tree.checkSize(written.lengthBytes());
             return writer.finish(written, 0).root();
         } catch (Limits.ExceededException e) {
@@ -90,7 +95,7 @@ public final class TarImport {
         Listing listing = Listing.of(source, stored, depth);
         for (StoredEntry entry = listing.next(); entry != null; entry = listing.next()) {
             Inode inode = Inode.of(entry.mode(), entry.mtimeNanos(), entry.target());
-            inode.attributes = entry.attributes();
+            inode.attributes = spool.put(entry.attributes());
             if (inode instanceof Directory child) {
                 load(source, entry, child, depth + 1, linkGroups);
             } else {
@@ -173,7 +178,7 @@ public final class TarImport {
             }
         }
         boolean keepsFormer = named.isEmpty() && former != null && former.type() == inode.type();
-        inode.setAttributes(keepsFormer ? former.attributes : named, heap);
+        inode.attributes = keepsFormer ? former.attributes : spool.put(named);
     }
 
     private void setOwner(Inode inode, TarEntry entry, Owner inherited) {

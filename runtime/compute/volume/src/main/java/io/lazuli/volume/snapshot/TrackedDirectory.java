@@ -117,7 +117,7 @@ public final class TrackedDirectory implements AutoCloseable {
      * The sum of the files' lengths now. It is as cheap, and takes the kernel's waiting events. If those are not enough, the sum
      * of a large tree lags by up to 40 s for each 100,000 entries.
      *
-     * @throws Limits.ExceededException if the volume passes a limit of its own
+     * @throws Limits.ExceededException if the volume passes a limit of its own. Those of attributes fail only a capture
      */
     public long measureBytes() throws IOException {
         boolean isWalkDue = System.nanoTime() - nextWalkAtNanos >= 0;

@@ -15,6 +15,7 @@ final class TreeWriter {
             boolean hasOwners, boolean hasAttributes) {}
 
     private final PackWriter packs;
+    private final AttributeSpool spool;
     private final Map<Chunk, Chunk> baseListings;
     private final Set<Integer> compacted;
     private final Chunk.Source compactedBlocks;
@@ -24,21 +25,23 @@ final class TreeWriter {
     private long entries;
     private long lengthBytes;
     private boolean hasOwners;
-    private boolean hasAttributes;
+    private long attributesBytes;
 
     /** @param packs null for a dry run */
-    TreeWriter(PackWriter packs, Map<Chunk, Chunk> baseListings, Set<Integer> compacted, Chunk.Source compactedBlocks) {
+    TreeWriter(PackWriter packs, AttributeSpool spool, Map<Chunk, Chunk> baseListings, Set<Integer> compacted,
+            Chunk.Source compactedBlocks) {
         this.packs = packs;
+        this.spool = spool;
         this.baseListings = baseListings;
         this.compacted = compacted;
         this.compactedBlocks = compactedBlocks;
     }
 
     /** Whether the tree is what the base holds. */
-    static boolean matches(Directory top, Manifest base, Map<Chunk, Chunk> baseListings) throws IOException {
+    static boolean matches(Directory top, AttributeSpool spool, Manifest base, Map<Chunk, Chunk> baseListings) throws IOException {
         return top.mode == base.top().mode() && top.mtimeNanos == base.top().mtimeNanos() && top.owner.equals(base.top().owner())
-                && top.attributes.equals(base.top().attributes()) && Objects.equals(base.top().content(),
-                        new TreeWriter(null, baseListings, Set.of(), null).write(top).top().content());
+                && top.attributes.matches(base.top().attributes()) && Objects.equals(base.top().content(),
+                        new TreeWriter(null, spool, baseListings, Set.of(), null).write(top).top().content());
     }
 
     /** A source that notes the listings which are read through it, as those of a base. */
@@ -51,16 +54,16 @@ final class TreeWriter {
 
     Written write(Directory top) throws IOException {
         StoredEntry entry = write(Names.NONE, top, 0, 0);
-        return new Written(entry, entries, lengthBytes, liveBytes, listings, hasOwners, hasAttributes);
+        return new Written(entry, entries, lengthBytes, liveBytes, listings, hasOwners, attributesBytes > 0);
     }
 
     private StoredEntry write(byte[] name, Inode inode, long parentHash, int depth) throws IOException {
         Limits.checkDepth(depth);
-        hasOwners = hasOwners || !inode.owner.equals(Owner.NODE) || inode.attributes.hasImageIds();
-        hasAttributes |= !inode.attributes.isEmpty();
+        hasOwners = hasOwners || !inode.owner.equals(Owner.NODE);
         if (inode instanceof Directory directory) {
             Chunk listing = writeChildren(directory, Names.hash(parentHash, name), depth);
-            return new StoredEntry(name, inode.mode, inode.owner, inode.mtimeNanos, 0, 0, listing, Names.NONE, inode.attributes);
+            return new StoredEntry(name, inode.mode, inode.owner, inode.mtimeNanos, 0, 0, listing, Names.NONE,
+                    attributesOf(inode));
         }
         long linkGroup = inode.hasSeveralNames() ? linkGroups.getOrDefault(inode, 0L) : 0;
         if (linkGroup == 0) {
@@ -74,7 +77,15 @@ final class TreeWriter {
             inode.content = keep(inode.content);
         }
         return new StoredEntry(name, inode.mode, inode.owner, inode.mtimeNanos, linkGroup, inode.lengthBytes, inode.content,
-                inode.target, inode.attributes);
+                inode.target, attributesOf(inode));
+    }
+
+    private ExtendedAttributes attributesOf(Inode inode) throws IOException {
+        ExtendedAttributes attributes = spool.get(inode.attributes);
+        hasOwners = hasOwners || attributes.hasImageIds();
+        attributesBytes += attributes.storedBytes();
+        Limits.checkAllAttributes(attributesBytes);
+        return attributes;
     }
 
     private Chunk writeChildren(Directory directory, long pathHash, int depth) throws IOException {

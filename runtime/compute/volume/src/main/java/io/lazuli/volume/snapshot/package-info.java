@@ -31,7 +31,8 @@
  * and btrfs. On other file systems it is compared each time.
  *
  * <p>A change of an attribute moves the ctime. So a scan reads attributes only for a new stamp, and again while that stamp was
- * less than a second old at the reading ({@code AttributeScan}). They stay in memory, where equal ones share an object.
+ * less than a second old at the reading ({@code AttributeScan}). The tree has their digest, and their bytes lie in an
+ * {@code AttributeSpool} on disk. Attributes beyond a limit fail each capture in its first pause, but no scan.
  *
  * <h2>One instant</h2>
  *

@@ -64,7 +64,7 @@ class ImageVolumeTest {
             assertEquals("", cloud.volume().home().lost());
 
             startWithoutIds(node);
-            Snapshot owned = snapshotWithOwners(cloud);
+            Snapshot owned = snapshotWithOwners(cloud, directory);
             cloud.catalog.update(cloud.volume(), now -> now.append(owned).withHome(now.home().released()));
             node.settle();
             node.settle();
@@ -87,11 +87,11 @@ class ImageVolumeTest {
         return note;
     }
 
-    private static Snapshot snapshotWithOwners(KeeperCloud cloud) throws IOException {
+    private static Snapshot snapshotWithOwners(KeeperCloud cloud, Path directory) throws IOException {
         byte[] header = TarWriter.header(new TarEntry(new byte[] {'a'}, TarEntry.FILE, 0600, 0, 0, new byte[0], 999, 999));
         var tar = new ByteArrayInputStream(Arrays.copyOf(header, 3 * header.length));
-        return Snapshot.of(0, Cause.MANUAL, TarImport.store(cloud.packs, Optional.empty(), "", tar, 1_000, true, cloud.level),
-                "", "");
+        return Snapshot.of(0, Cause.MANUAL,
+                TarImport.store(cloud.packs, Optional.empty(), "", tar, 1_000, true, cloud.level, directory), "", "");
     }
 
     static void follow(Path directory) throws Exception {

@@ -117,6 +117,50 @@ class KeptAttributesTest {
         assertTrue(failure.isPresent(), "a recovery reports them too");
     }
 
+    @Test
+    @Tag(Area.SNAPSHOTS)
+    @Needs(Prerequisite.MOUNTS)
+    void attributesBeyondALimitStopSnapshotsAndMovesButNotTheInstance(@TempDir Path shared) throws Exception {
+        NodeWithIds.ROOT.run(shared, getClass(), "passLimit");
+    }
+
+    /** ext4 cannot hold so many. tmpfs can, from Linux 6.6 on. */
+    static void passLimit(Path shared) throws Exception {
+        Path tmpfs = Files.createDirectory(shared.resolve("tmpfs"));
+        assertEquals(0, new ProcessBuilder("mount", "-t", "tmpfs", "tmpfs", tmpfs.toString()).inheritIO().start().waitFor());
+        KeptAttributesTest test = new KeptAttributesTest();
+        test.start(tmpfs);
+        test.moveWithLargeAttributes();
+    }
+
+    private void moveWithLargeAttributes() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            TestAttributes.set(pageOn(first), "user." + i, new byte[60_000]);
+        }
+        cloud.level.learn(FormatLevel.ATTRIBUTES);
+        cloud.advance(Duration.ofMinutes(1));
+        first.settle();
+        String problem = cloud.volume().usage().problem();
+        assertTrue(problem.contains("128 KiB"), problem);
+        first.run(null);
+        first.run(version(1));
+        assertNotNull(first.program);
+
+        cloud.changeHome(home -> home.movingTo("second"));
+        second.run(version(1));
+        first.settle();
+        second.settle();
+        assertNotNull(first.program);
+        assertNull(second.program);
+
+        TestAttributes.removeAll(pageOn(first));
+        TestAttributes.set(pageOn(first), "user.oc.id", new byte[] {7});
+        cloud.advance(Duration.ofMinutes(5));
+        first.settle();
+        second.settle();
+        assertEquals(ATTRIBUTES, TestAttributes.describe(pageOn(second)));
+    }
+
     private void moveToRamfs() throws Exception {
         // The copy ahead has no attributes yet, so the volume is released.
         cloud.changeHome(home -> home.movingTo("second"));

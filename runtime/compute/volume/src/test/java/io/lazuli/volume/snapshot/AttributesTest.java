@@ -2,12 +2,16 @@ package io.lazuli.volume.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.volume.SnapshotRoot;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +68,65 @@ class AttributesTest extends VolumeFixture {
         tracked.restore(packs, plain);
 
         assertEquals(List.of(0, 1), List.of(TestAttributes.describe(file).size(), TestAttributes.describe(outside).size()));
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void aFileThatTurnsIntoALinkDuringScansGivesNoAttributeFromOutside() throws Exception {
+        Path outside = Files.createFile(temp.resolve("outside"));
+        TestAttributes.set(outside, "user.secret", VALUE);
+        try (AutoCloseable unused = writers.repeat(() -> {
+            Path next = temp.resolve("next");
+            if (Files.isSymbolicLink(data.resolve("file"))) {
+                TestAttributes.set(Files.createFile(next), "user.a", VALUE);
+            } else {
+                Files.createSymbolicLink(next, outside);
+            }
+            Files.move(next, data.resolve("file"), StandardCopyOption.ATOMIC_MOVE);
+        })) {
+            for (int round = 0; round < 100; round++) {
+                trackedCopy.restore(packs, capture());
+                Path restored = copy.resolve("file");
+                if (Files.isRegularFile(restored, LinkOption.NOFOLLOW_LINKS)) {
+                    assertEquals(Map.of("user.a", "0100ff"), TestAttributes.describe(restored));
+                }
+            }
+        }
+        assertEquals(Map.of("user.secret", "0100ff"), TestAttributes.describe(outside));
+    }
+
+    @Test
+    void whileAttributesCannotBeSpooledTheVolumeIsMeasuredAndOnlyCapturesFail() throws IOException {
+        TestAttributes.set(writeFile("d/file", 10), "user.a", VALUE);
+        Files.delete(state);
+
+        assertEquals(10, tracked.measureBytes());
+        FileSystemException failure = assertThrows(FileSystemException.class, this::capture);
+        assertEquals(data.resolve("d/file").toString(), failure.getFile());
+
+        Files.createDirectory(state);
+        assertRoundTrip();
+    }
+
+    @Test
+    void valuesThatChangeOftenLeaveASmallSpoolAndTheOthersIntact() throws IOException {
+        Path busy = writeFile("busy", 10);
+        try (Index index = new Index(data, state, new VolumeOwners(temp.resolve("ids")), SMALL)) {
+            index.tree.keepAttributes();
+            for (int round = 0; round < 1000; round++) {
+                TestAttributes.set(busy, "user.a", Trees.bytes(random, 3000));
+                if (round % 50 == 1) {
+                    TestAttributes.set(round == 1 ? data : writeFile("f" + round, 1), "user.a", Trees.bytes(random, round));
+                }
+                new Scan(index.tree, false).refresh();
+            }
+            assertTrue(index.tree.spool.lengthBytes() < AttributeSpool.TOLERATED_GARBAGE_BYTES + 50_000);
+            index.tree.checkAttributes();
+            try (Capture capture = new Capture(List.of(new DirectoryCapture(index, packs, base)), writers)) {
+                trackedCopy.restore(packs, capture.run().getFirst());
+            }
+        }
+        Trees.assertSame(Trees.describe(data), copy);
     }
 
     @Test

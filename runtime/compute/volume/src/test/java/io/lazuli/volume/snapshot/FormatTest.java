@@ -15,6 +15,7 @@ import io.lazuli.volume.snapshot.tar.TarWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +24,15 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class FormatTest {
 
     private static final FormatLevel LEVEL = FormatLevel.at(FormatLevel.ATTRIBUTES);
 
     private final Random random = new Random(TestSeed.get());
+    @TempDir
+    private Path temp;
 
     @Test
     void theSameTreeIsAlwaysStoredAsTheSameBytes() throws IOException {
@@ -40,7 +44,7 @@ class FormatTest {
         tar.writeBytes(new byte[TarWriter.END_BYTES]);
         assertEquals(new SnapshotRoot("0-14fe:189:65:6d6a4d9a574e382ad17d00f738758823", 4, 5120),
                 TarImport.store(new MemoryPacks(), Optional.empty(), "", new ByteArrayInputStream(tar.toByteArray()), 5120,
-                        false, LEVEL),
+                        false, LEVEL, temp),
                 "stored snapshots must stay readable, so another format needs another version");
     }
 
@@ -57,11 +61,20 @@ class FormatTest {
         MemoryPacks packs = new MemoryPacks();
 
         SnapshotRoot root =
-                TarImport.store(packs, Optional.empty(), "", new ByteArrayInputStream(tar.toByteArray()), 0, true, LEVEL);
+                TarImport.store(packs, Optional.empty(), "", new ByteArrayInputStream(tar.toByteArray()), 0, true, LEVEL, temp);
 
         assertEquals(new SnapshotRoot("0-92:56:90:fd703e5cc10222d9c60ee3106697926b:attributes", 1, 0), root,
                 "stored snapshots must stay readable, so another format needs another version");
         assertTrue(new SnapshotReader(packs, root).hasOwners(), "an ACL has ids of the image");
+    }
+
+    @Test
+    void aLinkWithAnEmptySetOfAttributesIsCalledDamaged() {
+        Encoder out = new Encoder();
+        new StoredEntry(Names.unescape("a"), Modes.LINK | 0777, Owner.NODE, 0, 0, 0, null, Names.unescape("/outside"),
+                ExtendedAttributes.ofStoredForm(new byte[2])).encode(out);
+
+        assertThrows(SnapshotDamagedException.class, () -> StoredEntry.decode(new Decoder(out.array())));
     }
 
     @Test

@@ -4,15 +4,29 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.fabric.volume.SnapshotRoot;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.JvmOfUser;
+import io.lazuli.testsupport.LongForm;
 import io.lazuli.volume.snapshot.linux.Modes;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 class HeapLimitsTest {
 
@@ -40,40 +54,84 @@ class HeapLimitsTest {
     }
 
     @Test
-    void attributesCountAgainstTheHeapOnceIfTheyAreEqualAndUntilTheirLastNameIsGone() throws IOException {
-        Directory parent = new Directory(Modes.DIRECTORY);
-        HeapShare share = new HeapShare(pool);
-        Inode file = new Inode(Modes.FILE, Names.NONE);
-        parent.add(new byte[] {1}, file, share);
-        parent.add(new byte[] {2}, file, share);
-        long plainBytes = pool.totalBytes().get();
-        file.setAttributes(largeAttributes(0), share);
-        assertEquals(60_000, pool.totalBytes().get() - plainBytes, 200);
-        file.setAttributes(largeAttributes(1), share);
-        parent.remove(new byte[] {1}, share);
-        assertEquals(60_000, pool.totalBytes().get(), 500);
-        parent.remove(new byte[] {2}, share);
-        assertEquals(0, pool.totalBytes().get());
-
-        addFiles(5_000, false);
-        assertTrue(assertThrows(Limits.ExceededException.class, () -> addFiles(5_000, true)).getMessage().contains("-Xmx"));
-        assertTrue(assertThrows(Limits.ExceededException.class, () -> addFiles(20_000, false)).getMessage().contains("1024 MiB"));
-    }
-
-    private void addFiles(int count, boolean areDistinct) throws IOException {
-        try (HeapShare share = new HeapShare(pool)) {
-            ExtendedAttributes same = largeAttributes(0);
-            for (int i = 0; i < count; i++) {
-                Inode file = new Inode(Modes.FILE, Names.NONE);
-                file.attributes = areDistinct ? largeAttributes(i) : same;
-                share.add(new byte[40], file);
-            }
+    @Tag(Area.SNAPSHOTS)
+    @EnabledOnOs(OS.LINUX)
+    void aVolumeAtItsLimitOfFilesMayHaveMoreAttributesThanTheHeapHolds(@TempDir Path directory) throws Exception {
+        Path output = directory.resolve("output");
+        Process node = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-Xmx" + LongForm.choose(64, 512) + "m",
+                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
+                JvmOfUser.class.getName(), getClass().getName(), "transferFullVolume")
+                .directory(directory.toFile()).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        try {
+            assertEquals(0, node.waitFor(), Files.readString(output));
+        } finally {
+            node.destroyForcibly();
         }
     }
 
-    private static ExtendedAttributes largeAttributes(int number) throws IOException {
-        return ExtendedAttributes.of(
-                new ExtendedAttributes.Content(Acl.NONE, Acl.NONE, new TreeMap<>(Map.of("user." + number, new byte[60_000]))));
+    /** Its JVM has a small heap. The files take 99 % of what one volume gets, and their attributes are larger than the heap. */
+    static void transferFullVolume(Path directory) throws IOException {
+        int files = (int) (Runtime.getRuntime().maxMemory() / 8 / 232);
+        Path data = directory.resolve("data");
+        for (int i = 0; i < files; i++) {
+            Path file = Files.createDirectories(data.resolve(Integer.toString(i / 5000))).resolve(Integer.toString(100_000 + i));
+            TestAttributes.set(Files.createFile(file), "user.oc.id", ByteBuffer.allocate(2000).putInt(i).array());
+        }
+        PackStore packs = new DiskPacks(Files.createDirectory(directory.resolve("packs")));
+        SnapshotRoot captured;
+        try (TrackedDirectory tracked = open(data)) {
+            tracked.measureBytes();
+            captured = capture(tracked, packs, Optional.empty());
+        }
+        Path archive = directory.resolve("archive");
+        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(archive))) {
+            new SnapshotReader(packs, captured).writeTar("", out);
+        }
+        SnapshotRoot imported;
+        try (InputStream in = Files.newInputStream(archive)) {
+            imported = TarImport.store(packs, Optional.of(captured), "", in, 0, false, FormatLevel.at(FormatLevel.ATTRIBUTES),
+                    directory);
+        }
+        new SnapshotReader(packs, imported).verify();
+        Path copy = Files.createDirectory(directory.resolve("copy"));
+        try (TrackedDirectory tracked = open(copy)) {
+            tracked.restore(packs, imported);
+            assertEquals(captured, capture(tracked, packs, Optional.of(captured)));
+        }
+        assertEquals(TestAttributes.describe(data.resolve("1/105000")), TestAttributes.describe(copy.resolve("1/105000")));
+    }
+
+    private static TrackedDirectory open(Path data) throws IOException {
+        Path state = Files.createDirectory(data.resolveSibling(data.getFileName() + "-state"));
+        Tuning tuning = new Tuning(1 << 20, 16 << 20, 1 << 30, 1000, true, false);
+        TrackedDirectory tracked = TrackedDirectory.open(data, state, new VolumeOwners(state.resolve("ids")), tuning);
+        tracked.keepAttributes();
+        return tracked;
+    }
+
+    private static SnapshotRoot capture(TrackedDirectory tracked, PackStore packs, Optional<SnapshotRoot> base)
+            throws IOException {
+        return TrackedDirectory.capture(List.of(new TrackedDirectory.Source(tracked, packs, base)), new TestWriters()).getFirst();
+    }
+
+    private record DiskPacks(Path directory) implements PackStore {
+
+        @Override
+        public String put(byte[] bytes, int lengthBytes) throws IOException {
+            Path pack = Files.createTempFile(directory, "", "");
+            try (OutputStream out = Files.newOutputStream(pack)) {
+                out.write(bytes, 0, lengthBytes);
+            }
+            return pack.getFileName().toString();
+        }
+
+        @Override
+        public byte[] read(String pack, long offset, int lengthBytes) throws IOException {
+            try (InputStream in = Files.newInputStream(directory.resolve(pack))) {
+                in.skipNBytes(offset);
+                return in.readNBytes(lengthBytes);
+            }
+        }
     }
 
     @Test

@@ -97,7 +97,7 @@ class TarImportTest extends VolumeFixture {
         assertArrayEquals(content, stored("b/file"));
         assertArrayEquals(content, stored("c/%FF/file"));
         assertThrows(IllegalArgumentException.class,
-                () -> TarImport.store(packs, base, "d", new ByteArrayInputStream(export("a")), 20_000, false, level));
+                () -> TarImport.store(packs, base, "d", new ByteArrayInputStream(export("a")), 20_000, false, level, temp));
     }
 
     @Test
@@ -170,7 +170,7 @@ class TarImportTest extends VolumeFixture {
 
         base = Optional.empty();
         for (byte[] tar : List.of(owned, plain)) {
-            base = Optional.of(TarImport.store(packs, base, "", new ByteArrayInputStream(tar), MAX_BYTES, true, level));
+            base = Optional.of(TarImport.store(packs, base, "", new ByteArrayInputStream(tar), MAX_BYTES, true, level, temp));
         }
         List<String> owners = new ArrayList<>();
         TarReader exported = new TarReader(new ByteArrayInputStream(export("")));
@@ -288,7 +288,8 @@ class TarImportTest extends VolumeFixture {
     }
 
     private SnapshotRoot store(String path, byte[] tar, boolean keepsOwners) throws IOException {
-        base = Optional.of(TarImport.store(packs, base, path, new ByteArrayInputStream(tar), MAX_BYTES, keepsOwners, level));
+        base = Optional.of(
+                TarImport.store(packs, base, path, new ByteArrayInputStream(tar), MAX_BYTES, keepsOwners, level, temp));
         return base.get();
     }
 

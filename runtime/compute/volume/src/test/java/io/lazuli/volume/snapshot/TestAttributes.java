@@ -48,7 +48,7 @@ public final class TestAttributes {
         }
     }
 
-    static void removeAll(Path path) throws IOException {
+    public static void removeAll(Path path) throws IOException {
         for (String name : describe(path).keySet()) {
             remove(path, name);
         }
