@@ -33,6 +33,7 @@ public final class TarExtractor {
     private final TarArchiveInputStream tar;
     private final boolean overwrite;
     private final Consumer<Path> onSkipped;
+    private boolean hasLeftOutAttributes;
 
     /** @param onSkipped is told of pipes and devices */
     public TarExtractor(InputStream in, boolean overwrite, Consumer<Path> onSkipped) {
@@ -50,7 +51,7 @@ public final class TarExtractor {
         boolean isNew = !Files.exists(directory);
         Path root = Files.createDirectories(directory).toRealPath();
         SequencedMap<Path, TarArchiveEntry> madeDirectories = new LinkedHashMap<>();
-        for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+        for (TarArchiveEntry entry = nextEntry(); entry != null; entry = nextEntry()) {
             Path target = resolve(root, entry.getName());
             if (!entry.isDirectory()) {
                 extract(entry, target, root);
@@ -70,11 +71,24 @@ public final class TarExtractor {
 
     /** For a tar of one file or link, which gets another name. */
     public void extractAs(Path file) throws IOException {
-        TarArchiveEntry entry = tar.getNextEntry();
+        TarArchiveEntry entry = nextEntry();
         if (entry == null || entry.isDirectory() || entry.isLink()) {
             throw new IOException("the tar has no single file");
         }
         extract(entry, file.toAbsolutePath(), file.toAbsolutePath().getParent());
+    }
+
+    /** Whether an entry so far has had extended attributes or an ACL, which are never unpacked. */
+    public boolean hasLeftOutAttributes() {
+        return hasLeftOutAttributes;
+    }
+
+    /** Null at the end. */
+    private TarArchiveEntry nextEntry() throws IOException {
+        TarArchiveEntry entry = tar.getNextEntry();
+        hasLeftOutAttributes |= entry != null && entry.getExtraPaxHeaders().keySet().stream()
+                .anyMatch(key -> key.startsWith("SCHILY.xattr.") || key.startsWith("SCHILY.acl."));
+        return entry;
     }
 
     private static Path resolve(Path root, String name) throws IOException {

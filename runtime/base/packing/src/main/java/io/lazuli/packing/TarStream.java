@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.UserDefinedFileAttributeView;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -34,6 +35,7 @@ public final class TarStream extends InputStream {
     /** Null between files. */
     private InputStream file;
     private boolean ended;
+    private boolean hasLeftOutAttributes;
 
     /**
      * @param fileName that a single file gets in place of its own
@@ -44,10 +46,27 @@ public final class TarStream extends InputStream {
         tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
         tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
         if (Files.isDirectory(source)) {
+            noteAttributes(source);
             addChildren(source, "");
         } else {
             waiting.add(new Source(source.toRealPath(),
                     fileName.map(RawNames::ofText).orElse(RawNames.of(source.getFileName()))));
+        }
+    }
+
+    /** Whether a file so far has had extended attributes of the namespace {@code user}. The JDK cannot see POSIX ACLs. */
+    public boolean hasLeftOutAttributes() {
+        return hasLeftOutAttributes;
+    }
+
+    private void noteAttributes(Path path) {
+        UserDefinedFileAttributeView view = Files.getFileAttributeView(path, UserDefinedFileAttributeView.class);
+        try {
+            // macOS marks nearly each file with attributes of its own.
+            hasLeftOutAttributes = hasLeftOutAttributes
+                    || (view != null && view.list().stream().anyMatch(name -> !name.startsWith("com.apple.")));
+        } catch (IOException e) {
+            // The file system has no attributes. Any other fault also fails the reading of the file.
         }
     }
 
@@ -105,6 +124,9 @@ public final class TarStream extends InputStream {
         } else {
             onSkipped.accept(source.path());
             return;
+        }
+        if (!attributes.isSymbolicLink()) {
+            noteAttributes(source.path());
         }
         entry.setMode((int) Files.getAttribute(source.path(), "unix:mode", LinkOption.NOFOLLOW_LINKS) & MODE_BITS);
         entry.setLastModifiedTime(attributes.lastModifiedTime());

@@ -18,6 +18,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class TarExtractorTest {
@@ -42,6 +44,26 @@ class TarExtractorTest {
         assertEquals(time, Files.getLastModifiedTime(target().resolve(name)));
         assertEquals(time, Files.getLastModifiedTime(target().resolve("sub")));
         assertEquals(Path.of("../.").resolve(name), Files.readSymbolicLink(target().resolve("link")));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void bothWaysTellWhetherExtendedAttributesAreLeftOut() throws IOException {
+        Path file = Files.createFile(Files.createDirectory(directory.resolve("source")).resolve("a"));
+        TarArchiveEntry entry = new TarArchiveEntry("a");
+        for (boolean hasAttributes : List.of(false, true)) {
+            if (hasAttributes) {
+                Files.setAttribute(file, "user:id", new byte[] {7});
+                entry.addPaxHeader("SCHILY.xattr.user.id", "7");
+            }
+            try (TarStream tar = new TarStream(file.getParent(), Optional.empty(), skipped -> { })) {
+                tar.readAllBytes();
+                assertEquals(hasAttributes, tar.hasLeftOutAttributes());
+            }
+            TarExtractor extractor = new TarExtractor(new ByteArrayInputStream(tarOf(entry)), true, skipped -> { });
+            extractor.extractInto(target());
+            assertEquals(hasAttributes, extractor.hasLeftOutAttributes());
+        }
     }
 
     @Test

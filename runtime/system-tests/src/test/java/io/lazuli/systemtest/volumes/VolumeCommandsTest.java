@@ -1,6 +1,7 @@
 package io.lazuli.systemtest.volumes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.testing.Await;
@@ -76,12 +77,13 @@ class VolumeCommandsTest {
         Files.createSymbolicLink(source.resolve("50%\u001b[2J"), Path.of("sub/large"));
         String umlauts = "%C3%A4".repeat(60);
         Files.createFile(Path.of(URI.create(source.toUri() + umlauts)));
-        volume("put", "files", source.toString());
+        Files.setAttribute(large, "user:id", new byte[] {7});
+        assertTrue(volume("put", "files", source.toString()).error().contains("extended attributes are left out"));
         Output listed = volume("get", "files/work/0/data");
         assertTrue(listed.text().contains("50%25%1B[2J -> sub/large") && listed.error().contains(" old"), listed.toString());
 
         Path copy = folder.resolve("copy");
-        volume("get", "files", "--to", copy.toString());
+        assertFalse(volume("get", "files", "--to", copy.toString()).error().contains("left out"));
         assertEquals(-1, Files.mismatch(large, copy.resolve("50%\u001b[2J")));
         assertEquals(Files.getPosixFilePermissions(large), Files.getPosixFilePermissions(copy.resolve("sub/large")));
         assertTrue(Files.exists(Path.of(URI.create(copy.toUri() + umlauts))));
@@ -93,6 +95,12 @@ class VolumeCommandsTest {
         assertRefused("tar", "put", "files", large.toString(), "--tar");
         volume("put", "files", large.toString(), "second", "--replace");
         assertEquals(List.of("second"), volume("get", "files", "--json").json().findValuesAsText("name"));
+
+        Files.setAttribute(Files.createFile(folder.resolve("marked")), "user:id", new byte[] {7});
+        Process tar = new ProcessBuilder("tar", "--xattrs", "-cf", "marked.tar", "marked").directory(folder.toFile()).start();
+        assertEquals(0, tar.onExit().join().exitValue());
+        assertFalse(volume("put", "files", folder.resolve("marked.tar").toString(), "--tar").error().contains("left out"));
+        assertTrue(volume("get", "files", "--to", copy.toString()).error().contains("attributes and ACLs are left out"));
         volume("delete", "files", "--snapshot", "1", "--yes");
         assertRefused("has no snapshot 1", "restore", "files", "--snapshot", "1");
     }

@@ -89,6 +89,10 @@ final class GetFiles extends OneVolume {
             } else {
                 extractor.extractAs(target);
             }
+            if (extractor.hasLeftOutAttributes()) {
+                warn(List.of("extended attributes and ACLs are left out; to keep them, fetch a directory with '--to -' and"
+                        + " unpack it with 'tar --xattrs --acls -x'"));
+            }
         }
         report(result(volume).put("to", target.toString()), "Fetched " + (path.isEmpty() ? "" : path + " of ") + "snapshot "
                 + number + " of " + volume.fullName() + " to " + target + ".");

@@ -44,6 +44,8 @@ final class PutFiles extends OneVolume {
     private boolean replace;
 
     private final AtomicBoolean opened = new AtomicBoolean();
+    /** Null until it is opened, and for a tar. */
+    private volatile TarStream files;
 
     @Override
     protected void run() {
@@ -62,6 +64,9 @@ final class PutFiles extends OneVolume {
         OrderWatch.Outcome done = new OrderWatch(this, volume, requestId).placeAndAwait(() -> client().upload(
                 VolumeApi.PUT, upload(volume, requestId, path.substring(0, nameStart)), () -> open(fileName),
                 sentBytes -> console().progress("Sent " + ByteCount.of(sentBytes))).value());
+        if (files != null && files.hasLeftOutAttributes()) {
+            warn(List.of("extended attributes are left out; to keep them, put a tar that 'tar --xattrs -c' has made"));
+        }
         report(done, "Put " + source + " into " + done.volume() + ", as snapshot " + done.snapshot() + "." + done.wayBack());
     }
 
@@ -97,8 +102,9 @@ final class PutFiles extends OneVolume {
                     + "' tells whether it has arrived");
         }
         try {
-            return new FilterInputStream(tar ? openTar() : new TarStream(source, fileName,
-                    special -> warn(List.of(special + " is no file, directory or link, and is left out")))) {
+            files = tar ? null : new TarStream(source, fileName,
+                    special -> warn(List.of(special + " is no file, directory or link, and is left out")));
+            return new FilterInputStream(tar ? openTar() : files) {
                 @Override
                 public int read(byte[] into, int offset, int length) {
                     try {
