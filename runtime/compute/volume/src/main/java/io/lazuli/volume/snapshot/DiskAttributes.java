@@ -22,6 +22,13 @@ final class DiskAttributes {
         return parent.tryListAttributes(name).map(names -> names.stream().anyMatch(DiskAttributes::isKept)).orElse(true);
     }
 
+    /** False if the entry has more names of attributes than the kernel can list. */
+    static boolean canReplace(Descriptor parent, byte[] name) throws IOException {
+        try (Descriptor inode = parent.openPath(name)) {
+            return inode.listAttributes().isPresent();
+        }
+    }
+
     static ExtendedAttributes read(Descriptor inode, VolumeOwners owners) throws IOException {
         List<String> names = keptNames(inode);
         SortedMap<String, byte[]> values = new TreeMap<>();

@@ -205,12 +205,12 @@ final class Restore {
         }
     }
 
-    /**
-     * An inode with another name is never changed, because that name may lie outside the volume. Nor is one whose attributes
-     * have passed a limit, because the kernel may be unable to list them.
-     */
+    /** An inode with another name is never changed, because that name may lie outside the volume. */
     private boolean canKeep(Descriptor parent, StoredEntry entry, Inode present) throws IOException {
-        if (present.type() != entry.type() || !Arrays.equals(present.target, entry.target()) || present.attributes.isMissing()) {
+        if (present.type() != entry.type() || !Arrays.equals(present.target, entry.target())) {
+            return false;
+        }
+        if (present.attributes.isMissing() && !DiskAttributes.canReplace(parent, entry.name())) {
             return false;
         }
         return present instanceof Directory

@@ -38,7 +38,8 @@ final class TreeWriter {
     }
 
     /** Whether the tree is what the base holds. */
-    static boolean matches(Directory top, AttributeSpool spool, Manifest base, Map<Chunk, Chunk> baseListings) throws IOException {
+    static boolean matches(Directory top, AttributeSpool spool, Manifest base, Map<Chunk, Chunk> baseListings)
+            throws IOException {
         return top.mode == base.top().mode() && top.mtimeNanos == base.top().mtimeNanos() && top.owner.equals(base.top().owner())
                 && top.attributes.matches(base.top().attributes()) && Objects.equals(base.top().content(),
                         new TreeWriter(null, spool, baseListings, Set.of(), null).write(top).top().content());

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.volume.SnapshotRoot;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -15,6 +18,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -106,6 +110,37 @@ class AttributesTest extends VolumeFixture {
 
         Files.createDirectory(state);
         assertRoundTrip();
+    }
+
+    @Test
+    @Tag(Area.SNAPSHOTS)
+    @Needs(Prerequisite.MOUNTS)
+    void aRestoreRemovesAttributesBeyondTheLimitsAndKeepsTheFilesThatItCan() throws Exception {
+        NodeWithIds.ROOT.run(temp, getClass(), "restoreBeyondLimits");
+    }
+
+    /** ext4 cannot hold so many. tmpfs can, from Linux 6.6 on. */
+    static void restoreBeyondLimits(Path shared) throws Exception {
+        AttributesTest volume = new AttributesTest();
+        volume.temp = Files.createDirectory(shared.resolve("tmpfs"));
+        assertEquals(0, new ProcessBuilder("mount", "-t", "tmpfs", "tmpfs", volume.temp.toString()).start().waitFor());
+        volume.open();
+        Path large = volume.writeFile("large", 10);
+        Path unlistable = volume.writeFile("unlistable", 10);
+        SnapshotRoot root = volume.capture();
+        List<String> before = Trees.describe(volume.data);
+        Object inode = Files.getAttribute(large, "unix:ino");
+        for (int i = 0; i < 300; i++) {
+            TestAttributes.set(large, "user." + i, new byte[1000]);
+            TestAttributes.set(unlistable, "user." + "n".repeat(240) + i, VALUE);
+        }
+        assertEquals(20, volume.tracked.measureBytes());
+
+        volume.tracked.restore(volume.packs, root);
+
+        Trees.assertSame(before, volume.data);
+        assertEquals(inode, Files.getAttribute(large, "unix:ino"));
+        assertEquals(root, volume.capture());
     }
 
     @Test
