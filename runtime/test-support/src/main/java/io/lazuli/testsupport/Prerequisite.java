@@ -63,6 +63,7 @@ public enum Prerequisite {
     RUNC("Install the package runc.", "PATH=$PATH:/usr/sbin; command -v runc"),
     SS("Install the package iproute2.", "command -v ss"),
     SYSTEMD_ANALYZE("Install the package systemd.", "command -v systemd-analyze"),
+    TMPFS_ATTRIBUTES("Run on Linux 6.6 or newer, whose tmpfs has extended attributes.", "(echo 6.6; uname -r) | sort -VC"),
     UIDMAP("Install the package uidmap.", "command -v newuidmap && command -v newgidmap"),
     USER_NAMESPACES("Allow user namespaces on Linux.", "unshare --user --map-root-user --mount true"),
     XZ("Install the package xz-utils.", "command -v xz");

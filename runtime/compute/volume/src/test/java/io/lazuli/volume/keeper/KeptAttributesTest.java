@@ -119,7 +119,7 @@ class KeptAttributesTest {
 
     @Test
     @Tag(Area.SNAPSHOTS)
-    @Needs(Prerequisite.MOUNTS)
+    @Needs({Prerequisite.MOUNTS, Prerequisite.TMPFS_ATTRIBUTES})
     void attributesBeyondALimitStopSnapshotsAndMovesButNotTheInstance(@TempDir Path shared) throws Exception {
         NodeWithIds.ROOT.run(shared, getClass(), "passLimit");
     }

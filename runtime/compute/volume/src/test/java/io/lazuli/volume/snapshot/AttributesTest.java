@@ -114,7 +114,7 @@ class AttributesTest extends VolumeFixture {
 
     @Test
     @Tag(Area.SNAPSHOTS)
-    @Needs(Prerequisite.MOUNTS)
+    @Needs({Prerequisite.MOUNTS, Prerequisite.TMPFS_ATTRIBUTES})
     void aRestoreRemovesAttributesBeyondTheLimitsAndKeepsTheFilesThatItCan() throws Exception {
         NodeWithIds.ROOT.run(temp, getClass(), "restoreBeyondLimits");
     }
