@@ -16,8 +16,8 @@ spec:
     metadata:
       labels: {app.kubernetes.io/name: lazuli}
     spec:
-      # A node takes at most about 120 s to hand over its instances and what it leads.
-      terminationGracePeriodSeconds: 150
+      # A program may have a stop-timeout of 10 minutes. LAZULI_KILL_TIMEOUT tells the node of this limit.
+      terminationGracePeriodSeconds: 800
       automountServiceAccountToken: false
       enableServiceLinks: false
       dnsConfig:
@@ -48,6 +48,8 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - name: MACHINE_NAME
               valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
+            - name: LAZULI_KILL_TIMEOUT
+              value: 800s
             - name: LAZULI_NODE_OPTS
               value: -Xmx1g
           envFrom:

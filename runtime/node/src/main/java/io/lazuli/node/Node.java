@@ -1,6 +1,7 @@
 package io.lazuli.node;
 
 import io.lazuli.cluster.directory.NodeFormats;
+import io.lazuli.kernel.files.StoppingFile;
 import io.lazuli.service.Steps;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,8 +17,10 @@ import org.apache.pekko.actor.typed.ActorSystem;
  */
 final class Node {
 
-    /** All phases of the end together, with room; below {@link NodeRunner}'s patience. */
+    /** For all phases of the end but the wait for programs. */
     private static final long END_TIMEOUT_MILLIS = 120_000;
+    /** For the whole end. Service managers should wait longer. */
+    static final long MAX_END_MILLIS = END_TIMEOUT_MILLIS + StoppingFile.MAX_MILLIS;
 
     private final ActorSystem<?> system;
     private final Runnable closeRest;
@@ -28,8 +31,13 @@ final class Node {
     Node(ActorSystem<?> system, Runnable closeRest) {
         this.system = system;
         this.closeRest = closeRest;
-        CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "watch-the-end", () -> {
-            overdue.completeOnTimeout(Done.getInstance(), END_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        limitEndFrom(CoordinatedShutdown.PhaseBeforeServiceUnbind(), MAX_END_MILLIS);
+        limitEndFrom(CoordinatedShutdown.PhaseServiceUnbind(), END_TIMEOUT_MILLIS);
+    }
+
+    private void limitEndFrom(String phase, long timeoutMillis) {
+        CoordinatedShutdown.get(system).addTask(phase, "watch-the-end", () -> {
+            overdue.completeOnTimeout(Done.getInstance(), timeoutMillis, TimeUnit.MILLISECONDS);
             return CompletableFuture.completedFuture(Done.getInstance());
         });
     }

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeRunner {
 
     /** Longer than all phases of an orderly leave together. */
-    private static final long STOP_TIMEOUT_MILLIS = 130_000;
+    private static final long STOP_TIMEOUT_MILLIS = Node.MAX_END_MILLIS + 10_000;
 
     private final Path configFile;
     private final NodeSurroundings surroundings;
@@ -151,7 +151,7 @@ public final class NodeRunner {
         }
     }
 
-    /** Lets the node leave the cloud in order. Returns false if it has not ended after about two minutes. */
+    /** Lets the node leave the cloud in order. Returns false if it has not ended after about 13 minutes. */
     public boolean stop() throws InterruptedException {
         return end(Node::leave);
     }

@@ -7,6 +7,8 @@ public enum StopStage {
 
     /** The node still serves. It says that it is not ready, and hands its work to other nodes. */
     HAND_OVER(CoordinatedShutdown.PhaseBeforeServiceUnbind()),
+    /** The node still serves, while the programs of roles use their stop timeouts. It may take eleven minutes. */
+    STOP_PROGRAMS("stop-programs"),
     /** Ports accept no more connections, and requests finish. */
     UNBIND(CoordinatedShutdown.PhaseServiceUnbind()),
     /** What is buffered is written. The store may have no majority any more. */

@@ -1,6 +1,7 @@
 package io.lazuli.cli.install;
 
 import io.lazuli.cli.local.NodeCommandLine;
+import io.lazuli.cli.local.NodeStopWait;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
 import java.io.File;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 /** The node as a process that outlives this command and its terminal. Nothing starts it again. */
 final class DetachedService implements NodeService {
 
-    /** As in the unit. */
+    /** Longer than a node needs once its programs have ended. */
     private static final long STOP_TIMEOUT_MILLIS = 150_000;
     private static final int MAX_LOG_BYTES = 1 << 20;
 
@@ -44,6 +45,11 @@ final class DetachedService implements NodeService {
     }
 
     @Override
+    public String startCommand() {
+        return layout.system() ? "sudo -b " + quotedCommandLine() : quotedCommandLine() + " &";
+    }
+
+    @Override
     public Optional<String> failure() throws IOException {
         if (watched.stream().anyMatch(Processes::isRunning)) {
             return Optional.empty();
@@ -58,7 +64,8 @@ final class DetachedService implements NodeService {
     public void stop() {
         List<ProcessHandle> running = processes();
         running.forEach(ProcessHandle::destroy);
-        Processes.awaitEnd(running, STOP_TIMEOUT_MILLIS).forEach(ProcessHandle::destroyForcibly);
+        new NodeStopWait(running.stream().collect(Collectors.toMap(process -> process, process -> layout.data())))
+                .awaitEnd(running, STOP_TIMEOUT_MILLIS, STOP_TIMEOUT_MILLIS).forEach(ProcessHandle::destroyForcibly);
         Processes.awaitEnd(running, STOP_TIMEOUT_MILLIS);
         processes().stream().findFirst().ifPresent(process -> {
             throw new CliException("the node still runs as process " + process.pid()
@@ -70,7 +77,11 @@ final class DetachedService implements NodeService {
     public String advice() {
         return (layout.system() ? "systemd does not run here" : "No service was installed")
                 + ", so nothing starts the node after a crash or a reboot. To keep it running, let a service manager run:\n  "
-                + commandLine().stream().map(Programs::quoted).collect(Collectors.joining(" "));
+                + quotedCommandLine();
+    }
+
+    private String quotedCommandLine() {
+        return commandLine().stream().map(Programs::quoted).collect(Collectors.joining(" "));
     }
 
     /** The node's user gets none of root's variables, which may hold secrets, but for the options of its JVM. */

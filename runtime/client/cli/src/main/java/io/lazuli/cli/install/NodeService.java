@@ -17,6 +17,9 @@ sealed interface NodeService permits SystemdService, DetachedService {
 
     void start() throws IOException;
 
+    /** What a person types into a shell to start the node. */
+    String startCommand();
+
     /** The last lines that the node has printed, if it has ended since {@link #start}. */
     Optional<String> failure() throws IOException;
 

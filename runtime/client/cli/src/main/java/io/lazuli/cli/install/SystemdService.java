@@ -15,6 +15,11 @@ final class SystemdService implements NodeService {
     }
 
     @Override
+    public String startCommand() {
+        return "sudo systemctl start " + UNIT;
+    }
+
+    @Override
     public Optional<String> failure() throws IOException {
         return Programs.succeeds("systemctl", "is-active", "--quiet", UNIT) ? Optional.empty()
                 : Optional.of(Programs.run("journalctl", "--unit", UNIT, "--lines", SHOWN_LINES, "--output", "cat"));

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 public interface Kubectl {
 
     /** Longer than the grace period of a pod, for which {@code delete} waits. */
-    long MAX_SECONDS = 600;
+    long MAX_SECONDS = 900;
 
     /**
      * Returns the standard output.

@@ -3,8 +3,10 @@ package io.lazuli.cli.local;
 import io.lazuli.api.cluster.NodeApi;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.files.StoppingFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,6 +26,8 @@ public final class CloudStopper {
     /** How long the next node waits for the one before it; a node that takes longer goes on stopping beside the others. */
     private static final long TURN_MILLIS = 8_000;
     private static final long ANNOUNCE_MILLIS = 10_000;
+    /** Shorter than an announcement keeps instances from starting again. */
+    private static final long ANNOUNCE_INTERVAL_MILLIS = 10_000;
     private static final String ROLE_HOST = "io.lazuli.host.process";
     private static final String TRIAL_WATCHDOG = "io.lazuli.node.launch.TrialWatchdog";
     private static final String DATABASE_SERVER = " --cluster_name=lazuli-";
@@ -39,9 +43,18 @@ public final class CloudStopper {
     /** @param stopped nodes that ran and do not run any more; @param killed those of them that had to be killed */
     public record Result(List<LocalNode> stopped, List<LocalNode> killed, long millis) {}
 
-    /** @param timeoutMillis until the nodes that still run are killed */
-    @SuppressWarnings("try") // the lock is only held
+    /** @param timeoutMillis until the nodes that still run are killed. It counts from the end of slow programs */
     public Result stop(long timeoutMillis) {
+        return stop(timeoutMillis, true);
+    }
+
+    /** @param timeoutMillis until the nodes that still run are killed, even if their programs have time left */
+    public Result stopWithin(long timeoutMillis) {
+        return stop(timeoutMillis, false);
+    }
+
+    @SuppressWarnings("try") // the lock is only held
+    private Result stop(long timeoutMillis, boolean awaitsPrograms) {
         long begin = System.nanoTime();
         try (CloudDirectory.Lock ignored = cloud.lock()) {
             Map<LocalNode, ProcessHandle> running = new LinkedHashMap<>();
@@ -50,14 +63,19 @@ public final class CloudStopper {
             // The watchdog of a version on trial would start its node again.
             roleHosts.stream().filter(process -> NodeCommandLine.arguments(process).contains(TRIAL_WATCHDOG))
                     .forEach(ProcessHandle::destroyForcibly);
-            announce(List.copyOf(running.keySet()), Math.min(ANNOUNCE_MILLIS, timeoutMillis / 4));
+            Runnable announcement = () -> announce(List.copyOf(running.keySet()), Math.min(ANNOUNCE_MILLIS, timeoutMillis / 4));
+            announcement.run();
+            NodeStopWait wait = new NodeStopWait(dataDirectories(running));
+            long programsMillis = awaitPrograms(wait, announcement, awaitsPrograms ? StoppingFile.MAX_MILLIS : timeoutMillis / 2);
             for (Map.Entry<LocalNode, ProcessHandle> entry : running.entrySet()) {
                 progress.accept("stopping " + entry.getKey().id());
                 entry.getValue().destroy();
                 Processes.awaitEnd(List.of(entry.getValue()), Math.min(TURN_MILLIS, timeoutMillis));
             }
             long leftMillis = timeoutMillis - (System.nanoTime() - begin) / 1_000_000;
-            List<ProcessHandle> late = Processes.awaitEnd(running.values(), Math.max(0, leftMillis));
+            List<ProcessHandle> late = awaitsPrograms
+                    ? wait.awaitEnd(running.values(), Math.max(0, leftMillis + programsMillis), timeoutMillis)
+                    : Processes.awaitEnd(running.values(), Math.max(0, leftMillis));
             late.forEach(ProcessHandle::destroyForcibly);
             List<ProcessHandle> alive = Processes.awaitEnd(late, KILL_WAIT_MILLIS);
             cloud.nodes().stream().filter(node -> node.process().isEmpty()).forEach(LocalNode::forgetProcess);
@@ -74,6 +92,35 @@ public final class CloudStopper {
                     running.entrySet().stream().filter(entry -> late.contains(entry.getValue())).map(Map.Entry::getKey).toList(),
                     (System.nanoTime() - begin) / 1_000_000);
         }
+    }
+
+    private Map<ProcessHandle, Path> dataDirectories(Map<LocalNode, ProcessHandle> running) {
+        Map<ProcessHandle, Path> found = new LinkedHashMap<>();
+        running.forEach((node, process) -> {
+            try {
+                found.put(process, node.dataDirectory());
+            } catch (IOException e) {
+                progress.accept("slow programs of " + node.id() + " are not awaited: " + e.getMessage());
+            }
+        });
+        return found;
+    }
+
+    /** All nodes go on meanwhile, because programs and their last snapshots need the storage. Returns the time that it took. */
+    private long awaitPrograms(NodeStopWait wait, Runnable announcement, long maxMillis) {
+        long begin = System.nanoTime();
+        long announcedMillis = 0;
+        long elapsedMillis = 0;
+        while (elapsedMillis < maxMillis && wait.programsStop()) {
+            progress.accept("waiting for programs that use their stop-timeout");
+            if (elapsedMillis - announcedMillis >= ANNOUNCE_INTERVAL_MILLIS) {
+                announcedMillis = elapsedMillis;
+                announcement.run();
+            }
+            Processes.pause();
+            elapsedMillis = (System.nanoTime() - begin) / 1_000_000;
+        }
+        return elapsedMillis;
     }
 
     /** Ends the cloud's {@link BackgroundRecording}, as a stop does. */

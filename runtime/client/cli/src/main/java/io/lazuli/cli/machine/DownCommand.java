@@ -15,10 +15,10 @@ public final class DownCommand extends CloudCommand {
 
     static final int DEFAULT_TIMEOUT_SECONDS = 60;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "" + DEFAULT_TIMEOUT_SECONDS,
-            converter = NumberOptions.Seconds.class,
-            description = "Kill nodes that take longer to stop (default: ${DEFAULT-VALUE}).")
-    private int timeoutSeconds;
+    @Option(names = "--timeout", paramLabel = "SECONDS", converter = NumberOptions.Seconds.class,
+            description = "Kill nodes that take longer to stop, whatever stop-timeout their programs have (default: "
+                    + DEFAULT_TIMEOUT_SECONDS + ", from the end of the programs).")
+    private Integer timeoutSeconds;
 
     @Override
     public Integer call() {
@@ -29,7 +29,9 @@ public final class DownCommand extends CloudCommand {
                             + " as it was started, such as with 'systemctl stop lazuli'")
                     .orElse("; name its directory with --data"));
         }
-        CloudStopper.Result result = new CloudStopper(cloud, console()::progress).stop(timeoutSeconds * 1000L);
+        CloudStopper stopper = new CloudStopper(cloud, console()::progress);
+        int seconds = timeoutSeconds == null ? DEFAULT_TIMEOUT_SECONDS : timeoutSeconds;
+        CloudStopper.Result result = timeoutSeconds == null ? stopper.stop(seconds * 1000L) : stopper.stopWithin(seconds * 1000L);
         console().clearProgress();
         if (result.stopped().isEmpty()) {
             console().print("No node of the cloud in " + cloud.root() + " was running.");
@@ -37,7 +39,7 @@ public final class DownCommand extends CloudCommand {
         }
         console().print("Stopped %s in %.1f s.".formatted(names(result.stopped().reversed()), result.millis() / 1000.0));
         if (!result.killed().isEmpty()) {
-            throw new CliException(names(result.killed()) + " did not stop within " + timeoutSeconds + " s and had to be killed");
+            throw new CliException(names(result.killed()) + " did not stop within " + seconds + " s and had to be killed");
         }
         return 0;
     }

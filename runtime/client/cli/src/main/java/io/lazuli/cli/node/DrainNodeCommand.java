@@ -13,6 +13,7 @@ import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.NumberOptions;
+import io.lazuli.kernel.files.StoppingFile;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -28,15 +29,19 @@ import picocli.CommandLine.Parameters;
     "The node keeps its data. It stays drained, also after a restart, until 'lazuli node resume'."})
 public final class DrainNodeCommand extends CloudCommand {
 
+    public static final int DEFAULT_TIMEOUT_SECONDS = 300;
+    /** A web instance has its stop timeout for its requests, and then once more for its end. */
+    private static final long MAX_STOP_NANOS = TimeUnit.MILLISECONDS.toNanos(2 * StoppingFile.MAX_MILLIS);
+
     @Parameters(paramLabel = "NAME", description = "The node.")
     private String name;
 
     @Option(names = "--no-wait", description = "Return when the cloud remembers it.")
     private boolean noWait;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "300", converter = NumberOptions.Seconds.class,
-            description = "How long to wait (default: ${DEFAULT-VALUE}).")
-    private int timeoutSeconds;
+    @Option(names = "--timeout", paramLabel = "SECONDS", converter = NumberOptions.Seconds.class,
+            description = "How long to wait (default: " + DEFAULT_TIMEOUT_SECONDS + ", and longer while an instance stops).")
+    private Integer timeoutSeconds;
 
     @Mixin
     private LossGuard lossGuard;
@@ -51,10 +56,42 @@ public final class DrainNodeCommand extends CloudCommand {
             console().print("Other nodes take over the instances of " + name + "; 'lazuli ps' shows how far they are.");
             return 0;
         }
-        await(admin, name, console(), timeoutSeconds);
+        if (timeoutSeconds == null) {
+            awaitWithStops(admin, name, console(), DEFAULT_TIMEOUT_SECONDS);
+        } else {
+            await(admin, name, console(), timeoutSeconds);
+        }
         console().clearProgress();
         console().print(name + " is drained. 'lazuli node resume " + name + "' lets it take instances again.");
         return 0;
+    }
+
+    /** As {@link #await}, but the timeout begins anew while an instance of the node is stopping, and once afterwards. */
+    public static void awaitWithStops(AdminClient admin, String name, Console console, int timeoutSeconds) {
+        long timeoutNanos = TimeUnit.SECONDS.toNanos(timeoutSeconds);
+        long lastRetryNanos = System.nanoTime() + timeoutNanos + MAX_STOP_NANOS;
+        boolean wasStopping = false;
+        while (true) {
+            long beganNanos = System.nanoTime();
+            try {
+                await(admin, name, console, timeoutSeconds);
+                return;
+            } catch (CliException e) {
+                if (System.nanoTime() - beganNanos < timeoutNanos || System.nanoTime() - lastRetryNanos > 0) {
+                    throw e;
+                }
+                boolean stopping = isStopping(admin, name);
+                if (!stopping && !wasStopping) {
+                    throw e;
+                }
+                wasStopping = stopping;
+            }
+        }
+    }
+
+    private static boolean isStopping(AdminClient admin, String name) {
+        return admin.call(DeploymentApi.INSTANCES, ListInstances.of(null)).instances().stream()
+                .anyMatch(instance -> name.equals(instance.node()) && instance.state().equalsIgnoreCase("stopping"));
     }
 
     /** Follows a drain that the cloud has accepted. */

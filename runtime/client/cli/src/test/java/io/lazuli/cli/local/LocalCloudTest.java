@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.files.StoppingFile;
 import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -167,6 +168,28 @@ class LocalCloudTest {
         assertEquals(List.of(), stopped.killed());
         nodes.forEach(node -> assertFalse(Files.exists(node.directory().resolve("node.pid"))));
         assertEquals(List.of(), stopper().stop(TIMEOUT_MILLIS).stopped());
+    }
+
+    @Test
+    void downStopsNoNodeWhileAProgramUsesItsStopTimeout() throws IOException {
+        List<LocalNode> nodes = up(2).nodes();
+        Path stopping = Files.createFile(StoppingFile.in(nodes.getLast().directory()));
+        List<Boolean> ranMeanwhile = new ArrayList<>();
+        CloudStopper.Result stopped = new CloudStopper(cloud, progress -> {
+            if (progress.startsWith("waiting for programs")) {
+                nodes.forEach(node -> ranMeanwhile.add(node.process().isPresent()));
+                assertTrue(stopping.toFile().delete());
+            }
+        }).stop(TIMEOUT_MILLIS);
+        assertEquals(List.of(true, true), ranMeanwhile);
+        assertEquals(List.of(), stopped.killed());
+    }
+
+    @Test
+    void theTimeoutOfANodeDoesNotRunWhileItsProgramsStop() throws IOException {
+        ProcessHandle node = new ProcessBuilder("sleep", "1").start().toHandle();
+        Files.createFile(StoppingFile.in(root));
+        assertEquals(List.of(), new NodeStopWait(Map.of(node, root)).awaitEnd(List.of(node), 0, TIMEOUT_MILLIS));
     }
 
     @Test

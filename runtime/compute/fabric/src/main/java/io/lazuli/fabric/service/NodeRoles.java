@@ -1,5 +1,6 @@
 package io.lazuli.fabric.service;
 
+import com.typesafe.config.Config;
 import io.lazuli.api.certs.CertificateApi;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.host.HostSettings;
@@ -25,6 +26,7 @@ import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.DataDisk;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.files.StoppingFile;
 import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.client.TrustFiles;
 import io.lazuli.net.listen.ClientPorts;
@@ -39,7 +41,6 @@ import io.lazuli.service.NodeStartException;
 import io.lazuli.service.RelayPort;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
-import io.lazuli.service.Steps;
 import io.lazuli.service.StopStage;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.storage.store.StoreSettings;
@@ -63,12 +64,20 @@ public final class NodeRoles implements Service {
 
     /** For so long web instances go on serving while their successors start on other nodes. */
     private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(30);
-    /** Together with the hand-over it fits into {@link StopStage#HAND_OVER}. */
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(9);
+    /** Only an agent that hangs takes so long. It ends each instance at its own stop timeout. */
+    private static final Duration STOP_TIMEOUT = Duration.ofMillis(StoppingFile.MAX_MILLIS);
+    /** The instances of a node that the others have removed run elsewhere already, so its copies must end soon. */
+    private static final Duration STOP_TIMEOUT_WHEN_REMOVED = Duration.ofSeconds(9);
+    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(9);
 
     @Override
     public Descriptor describe() {
         return Descriptor.named("roles").onlyOn(MemberFacts.COMPUTE).metering("role", Meter.INSTANCES);
+    }
+
+    @Override
+    public void check(Config config) {
+        KillTimeoutWatch.configuredMillis(config);
     }
 
     @Override
@@ -91,12 +100,15 @@ public final class NodeRoles implements Service {
         ProjectResources projectResources = new CloudProjectResources(node, identities,
                 (account, key) -> endpoints.storageAccess(new ConfiguredAccounts.Credential(account, key), urls));
         PurgedNames.watch(node);
+        KillTimeoutWatch killTimeout = new KillTimeoutWatch(
+                KillTimeoutWatch.timeoutMillis(node.config(), System.getenv(), ProcessHandle.current().pid()),
+                node.warnings(), node.require(RunListener.class));
         ActorRef<NodeAgentProtocol.Command> agent = node.spawn(NodeAgent.create(
                 HostSettings.of(node.config(), node.all(TrustFiles.class).stream().findAny()), place.id(),
                 place.facts().faultDomain(), place.directory(), node.require(PackageSource.class),
                 ownAccount, network,
                 node.require(NodeServices.class).and(node.require(NodeServices.OfWorkflows.class)),
-                node.require(RunListener.class), disk(node, fabric), projectResources,
+                killTimeout, disk(node, fabric), projectResources,
                 node.all(SandboxNetworks.class).stream().findAny().orElse(SandboxNetworks.NONE),
                 node.all(InstanceVolumes.class).stream().findAny().orElse(InstanceVolumes.NONE),
                 node.all(ImageSource.class).stream().findAny()), "agent");
@@ -105,7 +117,7 @@ public final class NodeRoles implements Service {
                     new Hooks.DiagnosisTopic(CertificateApi.EXPOSED_TOPIC, () -> exposed(node.system(), agent)));
         }
         node.provide(LocalAgent.class, new LocalAgent(agent));
-        node.onStop(StopStage.HAND_OVER, () -> stop(node.system(), agent, node.stopsByPlan()));
+        stopWithNode(node, agent, killTimeout);
     }
 
     /** Where TLS is required, roles speak plain HTTP only to their own node, on loopback. */
@@ -119,7 +131,7 @@ public final class NodeRoles implements Service {
 
     private static CertificateApi.Exposed exposed(ActorSystem<?> system, ActorRef<NodeAgentProtocol.Command> agent) {
         List<InstanceStatus> instances =
-                Blocking.await(Asking.ask(agent, NodeAgentProtocol.Report::new, STOP_TIMEOUT, system)).instances();
+                Blocking.await(Asking.ask(agent, NodeAgentProtocol.Report::new, REPORT_TIMEOUT, system)).instances();
         try {
             Set<Integer> ports = ExposedPorts.among(instances.stream().map(InstanceStatus::port).collect(Collectors.toSet()));
             return new CertificateApi.Exposed(instances.stream().filter(instance -> ports.contains(instance.port()))
@@ -145,11 +157,25 @@ public final class NodeRoles implements Service {
         }
     }
 
-    /** A node that the others have removed has nobody to hand over to: its instances run elsewhere already. */
-    private static CompletionStage<?> stop(ActorSystem<?> system, ActorRef<NodeAgentProtocol.Command> agent, boolean planned) {
-        CompletionStage<?> handedOver = planned
-                ? Steps.logged(Asking.ask(agent, NodeAgent.HandOver::new, HAND_OVER_TIMEOUT, system))
-                : CompletableFuture.completedStage(null);
-        return handedOver.thenCompose(done -> Asking.ask(agent, NodeAgent.StopAll::new, STOP_TIMEOUT, system));
+    /** The instances begin to stop while other services still hand over. A node that was removed has nobody to hand over to. */
+    private static void stopWithNode(
+            ServiceContext node, ActorRef<NodeAgentProtocol.Command> agent, KillTimeoutWatch killTimeout) {
+        CompletableFuture<Duration> handedOver = new CompletableFuture<>();
+        CompletionStage<?> stopped =
+                handedOver.thenCompose(timeout -> Asking.ask(agent, NodeAgent.StopAll::new, timeout, node.system()));
+        node.onStop(StopStage.HAND_OVER, () -> {
+            if (!node.stopsByPlan()) {
+                handedOver.complete(STOP_TIMEOUT_WHEN_REMOVED);
+                return handedOver;
+            }
+            killTimeout.logAtStop();
+            return Asking.ask(agent, NodeAgent.HandOver::new, HAND_OVER_TIMEOUT, node.system())
+                    .whenComplete((done, failure) -> handedOver.complete(STOP_TIMEOUT));
+        });
+        node.onStop(StopStage.STOP_PROGRAMS, () -> {
+            // The stage before may have ended without the task above.
+            handedOver.complete(STOP_TIMEOUT_WHEN_REMOVED);
+            return stopped;
+        });
     }
 }

@@ -151,6 +151,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private final DiskHolds diskHolds;
     private final VolumeHolds volumeHolds;
     private final ProgramVolumes programVolumes;
+    private final SlowStops slowStops;
     private final NodeResources nodeResources;
     private final HostParts parts;
     private final ReportSubscribers subscribers;
@@ -201,6 +202,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         this.sandboxMonitor = new SandboxMonitor(context, timers, node, sandboxes, containers, disk.warnings());
         this.programVolumes = new ProgramVolumes(volumes, dataDirectory);
         blocking.execute(programVolumes::cleanUp);
+        this.slowStops = new SlowStops(dataDirectory, blocking);
         this.volumeHolds = new VolumeHolds(volumes);
         volumes.onChange(() -> self.tell(new Reconcile()));
         this.instanceSurroundings = new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), allocator,
@@ -344,7 +346,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private void onStopAll(StopAll stop) {
         workload.leave(spec -> false);
         timers.startSingleTimer(Timeout.LAST_REQUESTS, LAST_REQUESTS_TIMEOUT);
-        answerWhenStopped(jobs.close(Optional.empty(), afterFlush(stop.replyTo())), spec -> true);
+        answerWhenStopped(jobs.close(Optional.empty(), stopWaiter(stop.replyTo())), spec -> true);
     }
 
     private void onHandOver(HandOver handOver) {
@@ -360,7 +362,11 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         workload.suspend(true);
         timers.startSingleTimer(Timeout.SUSPENSION, suspend.duration());
         timers.startSingleTimer(Timeout.LAST_REQUESTS, LAST_REQUESTS_TIMEOUT);
-        answerWhenStopped(jobs.close(Optional.of(suspend.duration()), afterFlush(suspend.replyTo())), spec -> true);
+        answerWhenStopped(jobs.close(Optional.of(suspend.duration()), stopWaiter(suspend.replyTo())), spec -> true);
+    }
+
+    private ActorRef<Done> stopWaiter(ActorRef<Done> replyTo) {
+        return getContext().spawnAnonymous(ProgramStopWaiter.create(programVolumes::flush, slowStops, replyTo));
     }
 
     /** Passes the answer on when the last snapshots of volumes are stored. The caller limits the wait. */
