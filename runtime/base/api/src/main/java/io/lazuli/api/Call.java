@@ -4,6 +4,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -17,6 +18,9 @@ public interface Call {
 
     /** Empty if the client does not number its attempts. */
     Optional<Attempt> attempt();
+
+    /** The highest format level that the client understands. Only command lines name it. */
+    OptionalInt clientFormatLevel();
 
     /**
      * The project that the request names by the parameter {@code project}, else the caller's only one. New things go there, or

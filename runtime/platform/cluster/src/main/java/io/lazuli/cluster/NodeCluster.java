@@ -76,6 +76,8 @@ public final class NodeCluster implements Service {
         }));
         node.provide(ReadyNotice.class, new ReadyNotice(node.system(), card, node::trafficObstacle));
         node.routes(routes -> new NodeRoutes(new NodeRetirements(view, node, moved)).addTo(routes));
+        node.routes(routes -> new NodeLossRoutes(node.require(Hooks.CloudNodes.class),
+                Hooks.SoleCopies.ofAll(node.all(Hooks.SoleCopies.class))).addTo(routes));
     }
 
     private static boolean isAmongOthers(ServiceContext node) {

@@ -2,6 +2,8 @@ package io.lazuli.service;
 
 import io.lazuli.api.Routes;
 import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.cluster.NodeApi;
+import io.lazuli.api.cluster.NodeDisk;
 import io.lazuli.api.monitor.DatabaseFacts;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.monitor.TroubleApi;
@@ -19,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** What a service asks the node to call. {@link ServiceContext} registers them. None may block, unless it says so. */
 public final class Hooks {
@@ -70,6 +73,24 @@ public final class Hooks {
         /** Takes the order for a node that the store does not know, and tells whether the service has data there. */
         default CompletionStage<Boolean> retireWithoutStorage(Order order) {
             return CompletableFuture.completedStage(false);
+        }
+    }
+
+    /** A service that keeps data of which one node may have the only copy. {@code lazuli leave} deletes none that it names. */
+    public interface SoleCopies {
+
+        /**
+         * @param node its id; it may be no member any more
+         * @param up whether it is a member that can be reached
+         * @param disk without it, the answer has only data that the cloud has gone on without, and that the node may still have
+         */
+        CompletionStage<List<NodeApi.Loss>> on(String node, boolean up, Optional<NodeDisk> disk);
+
+        /** Joins the answers of all. It fails if one fails. */
+        static SoleCopies ofAll(List<SoleCopies> hooks) {
+            return (node, up, disk) -> hooks.stream().map(hook -> hook.on(node, up, disk))
+                    .reduce(CompletableFuture.completedStage(List.of()), (before, next) ->
+                            before.thenCombine(next, (one, other) -> Stream.concat(one.stream(), other.stream()).toList()));
         }
     }
 

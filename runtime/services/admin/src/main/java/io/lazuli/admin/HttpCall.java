@@ -11,6 +11,7 @@ import io.lazuli.api.Call;
 import io.lazuli.api.Caller;
 import io.lazuli.api.RawRequest;
 import io.lazuli.api.Resource;
+import io.lazuli.api.fleet.UpgradeApi;
 import io.lazuli.kernel.AddressRange;
 import io.lazuli.security.ConnectionString;
 import io.lazuli.security.StorageService;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -40,6 +42,12 @@ record HttpCall(RoutingContext context, AdminRequestContext requestContext, long
     public Optional<Attempt> attempt() {
         return Optional.ofNullable(context.request().getHeader(Attempt.HEADER))
                 .map(header -> Attempt.of(header, caller().principal(), context.request().uri()));
+    }
+
+    @Override
+    public OptionalInt clientFormatLevel() {
+        String level = context.request().getHeader(UpgradeApi.LEVEL_HEADER);
+        return level != null && level.matches("[0-9]{1,5}") ? OptionalInt.of(Integer.parseInt(level)) : OptionalInt.empty();
     }
 
     @Override

@@ -8,9 +8,11 @@ import io.lazuli.admin.settings.AdminPort;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.api.RouteTable;
+import io.lazuli.api.cluster.NodeApi;
 import io.lazuli.backup.routes.TransferRoutes;
 import io.lazuli.certs.Revocations;
 import io.lazuli.cluster.CloudView;
+import io.lazuli.cluster.NodeLossRoutes;
 import io.lazuli.cluster.NodeRoutes;
 import io.lazuli.entity.EntityRoutes;
 import io.lazuli.fabric.api.FabricService;
@@ -38,6 +40,7 @@ import io.lazuli.monitor.status.StatusRoutes;
 import io.lazuli.monitor.troubles.TroubleRoutes;
 import io.lazuli.security.SigningKey;
 import io.lazuli.security.StorageService;
+import io.lazuli.service.Hooks;
 import io.lazuli.service.projects.Projects;
 import io.lazuli.storage.service.manage.AccountOperations;
 import io.lazuli.storage.service.routes.AccountRoutes;
@@ -111,9 +114,12 @@ final class ScriptedCloud implements AutoCloseable {
         new ChartRoutes(noRows, deployments, FormatLevel.at(FormatLevel.SCALING), clock).addTo(routes);
         new DiagnosisRoutes(monitor.diagnosis()).addTo(routes);
         new NodeRoutes(monitor.nodes()).addTo(routes);
+        Hooks.SoleCopies soleCopies = script.fake(
+                Hooks.SoleCopies.class, Map.of("on", List.of(new NodeApi.Loss("It may have the only copy.", false))));
+        new NodeLossRoutes(() -> StatusRoutes.nodesOf(view), soleCopies).addTo(routes);
         new RebalanceRoutes(deployments).addTo(routes);
         new DrainRoutes(deployments, () -> StatusRoutes.nodesOf(view), deployments::setDrained,
-                (nodes, within) -> CompletableFuture.completedStage(null)).addTo(routes);
+                (nodes, within) -> CompletableFuture.completedStage(null), soleCopies).addTo(routes);
         new DeploymentRoutes(deployments, gateways::urls).addTo(routes);
         new UpdateRoutes(deployments, packages, gateways::urls).addTo(routes);
         new PackageRoutes(packages, deployments).addTo(routes);

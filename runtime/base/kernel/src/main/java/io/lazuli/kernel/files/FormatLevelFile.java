@@ -18,15 +18,15 @@ public final class FormatLevelFile {
 
     /** Why this version cannot open the directory; empty if it can. */
     public static Optional<String> refusal(Path data) throws IOException {
+        return read(data).filter(level -> !FormatLevel.UNDERSTOOD.contains(level)).map(level -> "the data in " + data
+                + " have format level " + level + ", and this version understands " + FormatLevel.UNDERSTOOD);
+    }
+
+    /** Empty if the directory names no level. It fails if the file is damaged. */
+    public static Optional<Integer> read(Path data) throws IOException {
         Path file = data.resolve("format-level");
-        Optional<String> text = MirroredFile.read(file).text();
-        if (text.isEmpty()) {
-            return Optional.empty();
-        }
         try {
-            int level = Integer.parseInt(text.get());
-            return FormatLevel.UNDERSTOOD.contains(level) ? Optional.empty() : Optional.of("the data in " + data
-                    + " have format level " + level + ", and this version understands " + FormatLevel.UNDERSTOOD);
+            return MirroredFile.read(file).text().map(Integer::valueOf);
         } catch (NumberFormatException e) {
             throw new IOException(damage(file), e);
         }

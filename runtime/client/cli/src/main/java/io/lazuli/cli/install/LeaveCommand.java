@@ -4,6 +4,7 @@ import static io.lazuli.cli.admin.Patience.patiently;
 
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.cluster.NodeApi;
+import io.lazuli.api.cluster.NodeDisk;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fleet.AuthorityApi;
 import io.lazuli.api.monitor.StatusApi;
@@ -11,9 +12,11 @@ import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.node.DrainNodeCommand;
+import io.lazuli.cli.node.NodeLosses;
 import io.lazuli.cli.node.NodeRemoval;
 import io.lazuli.cli.node.VolumeMoves;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.Keyboard;
 import io.lazuli.cli.terminal.NumberOptions;
 import io.lazuli.kernel.HostPort;
@@ -21,12 +24,14 @@ import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.MembersFile;
 import io.lazuli.kernel.ports.PortTable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -39,9 +44,6 @@ import picocli.CommandLine.Option;
     "Takes this machine out of its cloud: moves its work and data to the other nodes, stops its node, and deletes it.",
     "It refuses if data would be lost. After a failure it can be repeated."})
 public final class LeaveCommand extends InstallCommand {
-
-    /** It is the default of {@code node drain}. */
-    private static final int DRAIN_TIMEOUT_SECONDS = 300;
 
     @Option(names = "--fewer-copies", description = "Leave although fewer than three storage nodes stay.")
     private boolean fewerCopies;
@@ -98,6 +100,7 @@ public final class LeaveCommand extends InstallCommand {
     private void depart(NodeLayout layout, SetupDirectory setup, SetupState state) throws IOException {
         String name = state.node().name();
         if (force) {
+            unstoredVolumes(layout).forEach(this::warn);
             if (Keyboard.find().filter(person -> !person.confirms("Delete " + name + " with all its data?")).isPresent()) {
                 throw new CliException("nothing was changed");
             }
@@ -113,7 +116,7 @@ public final class LeaveCommand extends InstallCommand {
             }
         }
         AdminClient any = adminAt(knownEndpoints(layout, state), layout);
-        LeaveRules rules = new LeaveRules(name, nodes(any));
+        LeaveRules rules = new LeaveRules(name, nodes(any, layout));
         if (rules.isSucceeded(new HostPort(state.node().host(), state.node().number(PortTable.CLUSTER)))) {
             throw new CliException("the cloud's " + name + " has another address than this machine had, so nothing was changed."
                     + " --force deletes only this machine's node");
@@ -123,18 +126,55 @@ public final class LeaveCommand extends InstallCommand {
         });
         setup.save(state.knowing(rules.otherEndpoints()));
         AdminClient others = adminAt(rules.otherEndpoints(), layout);
+        boolean up = rules.isOwnUp();
+        requireNone(losses(others, name, layout, up).stream().filter(loss -> !loss.pending()).toList(), "nothing was changed",
+                layout, up);
         handOver(others, rules, state.node());
+        requireNone(NodeLosses.awaitPending(() -> losses(others, name, layout, up), timeoutSeconds, this::progress),
+                name + " has handed its work over, but is not deleted", layout, up);
         // The move may have taken hours.
-        new LeaveRules(name, nodes(others)).refusal(false).ifPresent(refusal -> {
+        new LeaveRules(name, nodes(others, layout)).refusal(false).ifPresent(refusal -> {
             throw new CliException(refusal);
         });
         progress("stopping " + name);
         NodeService.of(layout).stop();
+        // Only now nothing writes to the disk any more.
+        requireNone(losses(others, name, layout, false), name + " is stopped, but not deleted", layout, false);
         // Otherwise the status would go on warning of a drained node.
         callIfKnown(() -> others.call(NodeApi.RESUME, new NodeApi.OfNode(name)));
         patiently(() -> others.call(AuthorityApi.FORGET, new AuthorityApi.OfEnrolledNode(name)));
         rules.dependents().forEach(other ->
                 warn("if node.conf of " + other + " names " + state.node().host() + " for its roles, name another edge node"));
+    }
+
+    /** The cloud's version decides, because it may keep kinds of data that this command line does not know. */
+    private List<NodeApi.Loss> losses(AdminClient others, String name, NodeLayout layout, boolean up) {
+        try {
+            NodeDisk disk = NodeDiskScan.of(layout.data());
+            return NodeLosses.ask(others, name, Optional.of(disk))
+                    .orElseGet(() -> MarkerRules.losses(disk, new VolumeMoves(others, name, console()).ofCloud(), up));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void requireNone(List<NodeApi.Loss> losses, String outcome, NodeLayout layout, boolean up) {
+        if (!losses.isEmpty()) {
+            throw new CliException(outcome + ", because data would be lost.\n"
+                    + losses.stream().map(loss -> Console.plain(loss.text()) + "\n").collect(Collectors.joining())
+                    + (up ? "" : "This starts the node:\n  " + NodeService.of(layout).startCommand() + "\n")
+                    + "If the node cannot store a directory, move it out of " + layout.data() + ". Then repeat this command."
+                    + " --force gives the data up, and moves nothing to other nodes");
+        }
+    }
+
+    /** For a person who is about to delete the node without its cloud. A disk that cannot be read must not prevent that. */
+    private static List<String> unstoredVolumes(NodeLayout layout) {
+        try {
+            return MarkerRules.unstored(NodeDiskScan.of(layout.data())).stream().map(Console::plain).toList();
+        } catch (IOException e) {
+            return List.of(layout.data() + " may have the only copy of writes to volumes, and cannot be read: " + e);
+        }
     }
 
     /** The node's own comes last: if it is no member, it takes all others for down. */
@@ -157,7 +197,11 @@ public final class LeaveCommand extends InstallCommand {
         }
         new VolumeMoves(others, node.name(), console()).await(System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds));
         if (rules.drains()) {
-            DrainNodeCommand.await(others, node.name(), console(), Math.min(timeoutSeconds, DRAIN_TIMEOUT_SECONDS));
+            if (timeoutSeconds < DrainNodeCommand.DEFAULT_TIMEOUT_SECONDS) {
+                DrainNodeCommand.await(others, node.name(), console(), timeoutSeconds);
+            } else {
+                DrainNodeCommand.awaitWithStops(others, node.name(), console(), DrainNodeCommand.DEFAULT_TIMEOUT_SECONDS);
+            }
         }
         if (stores) {
             new NodeRemoval(holder, console(), timeoutSeconds).await(others);
@@ -175,13 +219,15 @@ public final class LeaveCommand extends InstallCommand {
         }
     }
 
-    private static List<StatusApi.Node> nodes(AdminClient admin) {
+    private static List<StatusApi.Node> nodes(AdminClient admin, NodeLayout layout) {
         try {
             return admin.call(StatusApi.STATUS).nodes();
         } catch (AdminException | CliException e) {
             throw new CliException("only the cloud can tell whether data would be lost, and it cannot be asked: "
                     + e.getMessage().replaceFirst("; 'lazuli up'.*", "")
-                    + ". If the cloud is gone or has revoked this node, --force deletes the node with its data");
+                    + ". If the cloud is gone or has revoked this node, --force deletes the node with its data"
+                    + unstoredVolumes(layout).stream().map(text -> ".\n" + text + "; move that directory elsewhere first")
+                            .collect(Collectors.joining()));
         }
     }
 
@@ -193,7 +239,8 @@ public final class LeaveCommand extends InstallCommand {
     /** The node of a command that has failed holds nothing until it has a replica, or has met another node. */
     private static boolean hasNeverServed(NodeLayout layout, SetupState state) throws IOException {
         return state.phase() == SetupState.Phase.STAGED && !SetupDirectory.exists(layout.dataNote())
-                && !DataDirectory.hasReplicas(layout.data()) && MembersFile.read(layout.data()).addresses().size() <= 1;
+                && !DataDirectory.hasReplicas(layout.data()) && MembersFile.read(layout.data()).addresses().size() <= 1
+                && !SetupDirectory.exists(layout.data().resolve(NodeDisk.VOLUMES));
     }
 
     /** The certificate's key is deleted anyway, so a cloud that cannot be reached does not keep the machine. */

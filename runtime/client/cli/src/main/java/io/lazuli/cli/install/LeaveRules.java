@@ -33,9 +33,13 @@ record LeaveRules(String name, List<StatusApi.Node> nodes) {
                 : Optional.empty();
     }
 
+    boolean isOwnUp() {
+        return own().filter(LeaveRules::isUp).isPresent();
+    }
+
     /** The cloud refuses to drain its last compute node. */
     boolean drains() {
-        return own().filter(LeaveRules::isUp).isPresent() && !others(NodeSpec.COMPUTE).isEmpty();
+        return isOwnUp() && !others(NodeSpec.COMPUTE).isEmpty();
     }
 
     List<String> otherEndpoints() {

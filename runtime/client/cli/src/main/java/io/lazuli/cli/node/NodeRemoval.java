@@ -34,8 +34,8 @@ public final class NodeRemoval {
         this.timeoutSeconds = timeoutSeconds;
     }
 
-    /** Returns when the node can be wiped. */
-    public void await(AdminClient admin) {
+    /** Returns the node's id, or else its address, when the others have all that it held. */
+    public String await(AdminClient admin) {
         long deadline = System.nanoTime() + timeoutSeconds * 1_000_000_000L;
         StatusApi.Status status = admin.call(StatusApi.STATUS);
         for (Optional<String> pending = pending(admin, status); pending.isPresent(); pending = pending(admin, status)) {
@@ -52,6 +52,7 @@ public final class NodeRemoval {
         if (mayHideChunks) {
             requireAllBlobs(admin.impatient(PAGE_TIMEOUT), deadline);
         }
+        return idIn(status);
     }
 
     /** Only the rows of blobs tell whether bytes are lacking on all other nodes. */

@@ -4,7 +4,10 @@ import io.lazuli.api.cluster.NodeApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
+import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.NumberOptions;
+import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -41,7 +44,14 @@ public final class RemoveNodeCommand extends CloudCommand {
             console().print("The other nodes take over what " + name + " holds; 'lazuli status' shows how far they are.");
             return 0;
         }
-        new NodeRemoval(name, console(), timeoutSeconds).await(admin);
+        String id = new NodeRemoval(name, console(), timeoutSeconds).await(admin);
+        List<NodeApi.Loss> losses = NodeLosses.awaitPending(
+                () -> NodeLosses.ask(admin, id, Optional.empty()).orElse(List.of()), timeoutSeconds, console()::progress);
+        if (!losses.isEmpty()) {
+            losses.forEach(loss -> console().note("lazuli: warning: " + Console.plain(loss.text())));
+            console().print("The cloud goes on without " + name + ". Wipe its disk only if you give up those data.");
+            return 0;
+        }
         console().print(name + " holds nothing any more. Stop it if it runs: when it is started again, it takes a share again.");
         return 0;
     }

@@ -108,8 +108,8 @@ public final class VolumeMoves {
                 .filter(instance -> volume.fullName().startsWith(instance.deployment() + "/" + instance.shortName() + "/"));
     }
 
-    /** A cloud of an earlier version has none. */
-    private List<Summary> ofCloud() {
+    /** The volumes of all projects. A cloud of an earlier version has none. */
+    public List<Summary> ofCloud() {
         try {
             return Patience.patiently(() -> admin.call(VolumeApi.LIST, new VolumeApi.ListVolumes(null))).volumes();
         } catch (AdminException e) {

@@ -6,11 +6,13 @@ import io.lazuli.api.Routes;
 import io.lazuli.api.cluster.NodeApi;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.service.Hooks;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -21,19 +23,39 @@ import java.util.function.Supplier;
  * @param nodes all of the cloud, as this node knows them
  * @param services drains a node of the work of all services
  * @param others tells the other services of a stop
+ * @param soleCopies of all services
  */
 public record DrainRoutes(FabricService fabric, Supplier<CompletionStage<List<StatusApi.Node>>> nodes, Hooks.Drain services,
-        Hooks.Stopping others) {
+        Hooks.Stopping others, Hooks.SoleCopies soleCopies) {
 
     /** Nodes stop one after the other. If they have not after this, whoever announced it has given up. */
     private static final Duration STOP_TIME = Duration.ofSeconds(30);
     private static final Duration STOP_TIME_PER_NODE = Duration.ofSeconds(10);
+    /** Command lines from this format level on ask {@link NodeApi#LOSSES} before they delete a node. */
+    private static final int ASKS_FOR_LOSSES = FormatLevel.ATTRIBUTES;
 
     public void addTo(Routes routes) {
         FabricErrors.addTo(routes);
         routes.serve(NodeApi.DRAIN, request -> setDrained(request.node(), true));
-        routes.serve(NodeApi.RESUME, request -> setDrained(request.node(), false));
+        routes.serve(NodeApi.RESUME, (request, call) -> call.clientFormatLevel().orElse(ASKS_FOR_LOSSES) < ASKS_FOR_LOSSES
+                ? requireNoSoleCopies(request.node()).thenCompose(safe -> setDrained(request.node(), false))
+                : setDrained(request.node(), false));
         routes.serve(NodeApi.STOPPING, request -> stopping(request.nodes()));
+    }
+
+    /**
+     * An earlier {@code lazuli leave} resumes the node that it has stopped, and then deletes it. Its other requests also give up
+     * machines that are really lost, so only this one can be refused.
+     */
+    private CompletionStage<Void> requireNoSoleCopies(String name) {
+        return nodes.get().thenCompose(all -> all.stream().anyMatch(node -> node.id().equals(name) && node.state().equals("up"))
+                ? CompletableFuture.completedStage(null)
+                : soleCopies.on(name, false, Optional.empty()).thenAccept(losses -> {
+                    if (!losses.isEmpty()) {
+                        throw new ApiException(409, "NodeNeeded", losses.getFirst().text() + " Start " + name
+                                + " and repeat this command, or use a command line of the cloud's version");
+                    }
+                }));
     }
 
     private CompletionStage<Empty> setDrained(String name, boolean drained) {

@@ -159,7 +159,8 @@ public final class NodeFabric implements Service {
             new RebalanceRoutes(fabric).addTo(routes);
             new DrainRoutes(fabric, node.require(Hooks.CloudNodes.class)::list,
                     (id, drained) -> node.runAll(Hooks.Drain.class, hook -> hook.setDrained(id, drained)),
-                    (nodes, within) -> node.runAll(Hooks.Stopping.class, hook -> hook.announce(nodes, within))).addTo(routes);
+                    (nodes, within) -> node.runAll(Hooks.Stopping.class, hook -> hook.announce(nodes, within)),
+                    Hooks.SoleCopies.ofAll(node.all(Hooks.SoleCopies.class))).addTo(routes);
         });
     }
 

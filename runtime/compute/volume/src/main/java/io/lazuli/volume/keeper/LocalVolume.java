@@ -32,7 +32,7 @@ final class LocalVolume {
     private static final String DELETED_SUFFIX = ".deleted";
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalVolume.class);
-    private static final ObjectMapper JSON = new ObjectMapper();
+    static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path top;
     private final FormatLevel level;

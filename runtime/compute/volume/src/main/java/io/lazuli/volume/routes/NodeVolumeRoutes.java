@@ -6,7 +6,9 @@ import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.volume.keeper.VolumeLosses;
 import io.lazuli.volume.store.VolumePacks;
+import java.util.concurrent.CompletableFuture;
 
 /** The management API of volumes. It needs only their records and packs, so every node can serve it. */
 public final class NodeVolumeRoutes implements Service {
@@ -18,6 +20,8 @@ public final class NodeVolumeRoutes implements Service {
 
     @Override
     public void start(ServiceContext node) {
+        node.provide(Hooks.SoleCopies.class, (name, up, disk) -> CompletableFuture.supplyAsync(
+                () -> new VolumeLosses(node.require(VolumeCatalog.class).all(), name, up).find(disk), node.blocking()));
         node.routes(routes -> new VolumeRoutes(new CloudVolumeService(node.require(VolumeCatalog.class),
                 new SnapshotFiles(node.require(VolumePacks.class), node.formatLevel(), node.place().directory()),
                 node.require(FabricService.class), node.require(Hooks.CloudNodes.class), node.clock())).addTo(routes));
