@@ -57,7 +57,7 @@ public final class ConfigApi {
             "Lists what programs have written outside volumes, and a command such as restart or stop would delete")
             .changingNothing().on(Target.DEPLOYMENT);
     public static final Endpoint<NodeDrain, Losses> NODE_LOSSES = Endpoint.post(
-            "/nodes/{node}/losses", Permission.OPERATE, NodeDrain.class, Losses.class,
+            "/nodes/{node}/drain/losses", Permission.OPERATE, NodeDrain.class, Losses.class,
             "Lists what the programs of a node have written outside volumes, and a drain would delete").changingNothing();
 
     public static final Endpoint<Empty, SettableKeys> KEYS = Endpoint.get(
