@@ -4,6 +4,8 @@ import io.lazuli.host.NodeAgentProtocol.LogPage;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.wire.WireMessage;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** What a node agent is told and asked about runs of jobs. Every message can be repeated. */
@@ -31,9 +33,21 @@ public final class JobProtocol {
      * @param runnerId of the only runner that may carry it out
      * @param spec its index is the run's number; its generation tells deployments of the same name apart
      * @param interactive whether its program waits for a caller, who gets its input and output
+     * @param besideInstance the kind of the run's role, if the run uses volumes on which an instance runs or may start
      */
     public record Order(
-            long startId, String runnerId, InstanceSpec spec, List<String> arguments, boolean stop, boolean interactive) {
+            long startId, String runnerId, InstanceSpec spec, List<String> arguments, boolean stop, boolean interactive,
+            Optional<RoleKind> besideInstance) {
+
+        public Order {
+            // A node of an earlier version sends none.
+            besideInstance = Objects.requireNonNullElse(besideInstance, Optional.empty());
+        }
+
+        public Order(
+                long startId, String runnerId, InstanceSpec spec, List<String> arguments, boolean stop, boolean interactive) {
+            this(startId, runnerId, spec, arguments, stop, interactive, Optional.empty());
+        }
 
         public Order(long startId, String runnerId, InstanceSpec spec, List<String> arguments, boolean stop) {
             this(startId, runnerId, spec, arguments, stop, false);

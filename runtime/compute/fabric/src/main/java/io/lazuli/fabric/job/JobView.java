@@ -5,6 +5,7 @@ import io.lazuli.fabric.api.Readiness;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.host.ImageOptions;
+import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.RunResult;
@@ -75,6 +76,12 @@ record JobView(DeploymentState deployment, JobCoordinators.Cloud cloud) {
 
     Optional<VolumeSite> siteOf(JobRun run) {
         return run.volumeOwner(name()).map(cloud.volumeSites()::get);
+    }
+
+    /** Whether the instance shall run, or its scale rule may start it at any moment. */
+    boolean mayRun(InstanceKey instance) {
+        return deployment.desiredInstances().stream().anyMatch(spec -> spec.key().equals(instance)) || (!deployment.stopped()
+                && deployment.current().role(instance.role()).filter(role -> role.scaleRule().isSet()).isPresent());
     }
 
     /** Whether the update under way migrates the volumes that a run of this role uses, or has migrated them. */

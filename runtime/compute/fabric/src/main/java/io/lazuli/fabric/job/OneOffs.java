@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * Runs of any program with the package, settings and sandbox of a role whose own code never ends. The program is stored as
  * the role's command and the other words as arguments, which nodes pass on as they are. The stored role keeps its kind.
  *
- * <p>For an image of any kind the words replace the command, and the entrypoint stays unless the run is interactive.
+ * <p>For an image of any kind the words replace the command, and the entrypoint stays unless the run is interactive. On a
+ * volume that an instance uses, the node also skips one that is known to start services.
  */
 final class OneOffs {
 

@@ -391,6 +391,21 @@ class JobPlannerTest {
     }
 
     @Test
+    void aNodeLearnsWhetherAnInstanceUsesTheVolumesOfARun() {
+        deployWithVolumes(Map.of());
+        startInteractive("web", "ls");
+        ask(new JobRequest.StartRun("web", "a", List.of("ls")));
+        after(0);
+        after(0);
+        after(HOUR_MILLIS);
+        assertEquals(List.of(Optional.empty(), Optional.of(RoleKind.WEB), Optional.of(RoleKind.JOB)),
+                state.runs().stream().filter(run -> run.start().isPresent()).map(run -> run.order(view).besideInstance())
+                        .toList());
+        setStopped(true);
+        assertEquals(Optional.empty(), state.runs().get(1).order(view).besideInstance());
+    }
+
+    @Test
     void aMigrationHasEachInstancesVolumesToItself() {
         deployWithVolumes(Map.of());
         after(HOUR_MILLIS);

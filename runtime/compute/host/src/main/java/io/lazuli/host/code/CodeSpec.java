@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -27,11 +28,12 @@ import java.util.stream.Stream;
  * @param memoryMib the role's {@code memory}
  * @param arguments of a job
  * @param grant its secrets and the variables of its databases are added to the settings
+ * @param besideInstance of a job, as in {@link io.lazuli.host.JobProtocol.Order}
  */
 public record CodeSpec(
         InstanceKey key, long generation, long run, RoleKind kind, String roleClass, Map<String, String> settings,
         long stopTimeoutMillis, long interruptAfterMillis, RoleJars jars, RoleOptions options, int memoryMib, CodePlace place,
-        List<String> arguments, Grant grant) {
+        List<String> arguments, Grant grant, Optional<RoleKind> besideInstance) {
 
     /** Shorter plain settings are words such as {@code true}, whatever their names say. */
     private static final int MIN_PASSWORD_CHARS = 8;
@@ -42,6 +44,14 @@ public record CodeSpec(
         all.putAll(DatabaseVariables.of(grant.databases(), all.keySet()));
         settings = Map.copyOf(all);
         arguments = List.copyOf(arguments);
+    }
+
+    public CodeSpec(
+            InstanceKey key, long generation, long run, RoleKind kind, String roleClass, Map<String, String> settings,
+            long stopTimeoutMillis, long interruptAfterMillis, RoleJars jars, RoleOptions options, int memoryMib,
+            CodePlace place, List<String> arguments, Grant grant) {
+        this(key, generation, run, kind, roleClass, settings, stopTimeoutMillis, interruptAfterMillis, jars, options, memoryMib,
+                place, arguments, grant, Optional.empty());
     }
 
     public CodeSpec(

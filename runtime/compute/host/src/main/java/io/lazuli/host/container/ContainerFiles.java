@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Mounts the files of one container. The mounts exist only in the namespace of its shell. For one thread; blocks. */
-public final class ContainerFiles {
+public final class ContainerFiles implements ServiceEntrypoint.ImageFiles {
 
     /** As a container sees them. */
     public static final TrustFiles TRUST = new TrustFiles(Path.of("/.lazuli/trust"));
@@ -185,6 +185,16 @@ public final class ContainerFiles {
             throw refusal(path, "it leads to /, /dev, /proc or /sys");
         }
         return resolved;
+    }
+
+    @Override
+    public String resolve(String path) throws IOException {
+        return root.resolve(path);
+    }
+
+    @Override
+    public boolean exists(String path) throws IOException {
+        return root.exists(path);
     }
 
     /** Replaces a leading {@code ~} by the user's home. */

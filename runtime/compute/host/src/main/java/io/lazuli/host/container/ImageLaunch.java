@@ -67,6 +67,16 @@ public record ImageLaunch(
                 health(image.healthCheck(), role.image().health(), environment));
     }
 
+    /** The first of its arguments: those of the image's entrypoint, or of the one that replaces it. */
+    public List<String> entrypoint(ImageConfig image, ImageProcess own) {
+        List<String> words = own.replacesEntrypoint() ? own.entrypoint() : image.entrypoint();
+        return words.equals(List.of("")) ? List.of() : arguments.stream().limit(words.size()).toList();
+    }
+
+    public ImageLaunch withArguments(List<String> others) {
+        return new ImageLaunch(others, environment, workingDirectory, stopSignal, health);
+    }
+
     private static ImageConfig.HealthCheck health(ImageConfig.HealthCheck image, ImageHealth own, Map<String, String> variables) {
         return own.disabled() ? ImageConfig.HealthCheck.NONE : new ImageConfig.HealthCheck(
                 own.command().isEmpty() ? image.command() : expand(own.command(), variables),

@@ -21,6 +21,10 @@ record ImageRoot(ContainerShell shell, String directory) {
         return shell.run(FAILURE, print(path));
     }
 
+    boolean exists(String path) throws IOException {
+        return !shell.run(FAILURE, "if [ -e " + quote(directory + resolve(path)) + " ]; then echo yes; fi").isEmpty();
+    }
+
     /** The command that prints the same. */
     String print(String path) throws IOException {
         String file = quote(directory + resolve(path));

@@ -2,6 +2,7 @@ package io.lazuli.host.job;
 
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.Isolation;
 import io.lazuli.host.LogTail;
 import io.lazuli.host.NodeAgentProtocol.LogPage;
 import io.lazuli.host.log.InstanceLogs;
@@ -29,6 +30,7 @@ record RunLogs(Path root, long maxBytes) {
 
     private static final int TAIL_BYTES = 8 << 10;
     private static final Pattern RECORD_START = Pattern.compile("(?m)^\\d{4}-\\S+Z [A-Z]+ ");
+    private static final Pattern FIRST_WARNINGS = Pattern.compile("\\A(?:\\d{4}-\\S+Z WARNING .*\n)+");
     private static final Logger LOG = LoggerFactory.getLogger(RunLogs.class);
 
     Path directory(InstanceKey key, long generation) {
@@ -50,7 +52,10 @@ record RunLogs(Path root, long maxBytes) {
 
     /** The tail without times and levels. */
     String lastOutput(InstanceSpec run) {
-        return RECORD_START.matcher(tail(run).text()).replaceAll("");
+        String text = tail(run).text();
+        // The warnings before a program's output are the node's, and no cause of its end.
+        return RECORD_START.matcher(run.isolation() == Isolation.PROCESS ? FIRST_WARNINGS.matcher(text).replaceFirst("") : text)
+                .replaceAll("");
     }
 
     /** Notes that the run has ended now, and removes the logs of its job that have ended longest ago. */

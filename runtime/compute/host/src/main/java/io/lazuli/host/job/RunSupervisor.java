@@ -175,7 +175,7 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
         code = new CodeSpec(
                 spec.key(), spec.generation(), 1, RoleKind.JOB, spec.roleClass(), spec.settings(), spec.stopTimeoutMillis(),
                 node.shared().settings().interruptAfterMillis(), prepared.jars(), spec.options(), spec.memoryMib(),
-                prepared.place(), order.arguments(), prepared.grant());
+                prepared.place(), order.arguments(), prepared.grant(), order.besideInstance());
         reportEnd = node.shared().runs().started(spec);
         host.start(code);
         pauses = new PauseCredit(host::pausedNanos);

@@ -59,7 +59,9 @@ final class ImageProgram implements Program {
                 Container container = new Container(network, code.place().makeWorkDirectory().toAbsolutePath())) {
             preparing = Optional.of(container);
             ContainerFiles files = container.mount(image, code.key(), options, ownNames(), network.resolverConfiguration());
-            ImageLaunch launch = launch(image.config(), files, admission);
+            ImageLaunch whole = launch(image.config(), files, admission);
+            ImageLaunch launch = new LiveVolumeGuard(code, run.log())
+                    .guard(whole, whole.entrypoint(image.config(), options.process()), files);
             List<Integer> exposed = image.config().exposedPorts();
             expectedPorts = exposed.contains(options.webPort()) ? exposed : List.of(options.webPort());
             profileWrapper = options.holdsApplication() ? image.config().entrypoint()

@@ -113,6 +113,7 @@ public final class ProgramRun {
     private void live() {
         String reason = "the node failed while it ran the program";
         try (log) {
+            new LiveVolumeGuard(code, log).warnOfWorkerCode();
             reason = program.run(this::supervise);
         } catch (FileNotFoundException | InvalidPackageException | StartFailure e) {
             reason = "the program cannot start: " + e.getMessage();
