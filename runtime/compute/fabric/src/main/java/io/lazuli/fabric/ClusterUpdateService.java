@@ -226,7 +226,7 @@ final class ClusterUpdateService implements UpdateService {
     public CompletionStage<List<Difference>> diff(String name, String packageDigest, Change change) {
         return withState(name, state -> currentOverrides(state)
                 .thenCompose(current -> prepare(state, Cause.DEPLOY, packageDigest, current, change))
-                .thenApply(checked -> RoleValues.differences(state.current().spec(), checked.spec())));
+                .thenApply(checked -> RoleValues.differences(state.latest().spec(), checked.spec())));
     }
 
     @Override
@@ -263,7 +263,7 @@ final class ClusterUpdateService implements UpdateService {
     @Override
     public CompletionStage<Config> config(String name) {
         return answering(name, () -> actors.existing(actors.deadlineNanos(), name).thenCompose(state -> {
-            Version current = state.current();
+            Version current = state.latest();
             return currentOverrides(state).thenCombine(newest(actors.projectOf(state), current.overrides().secretRefs()),
                     (overrides, newest) -> new Config(
                             current.number(), AppliedSettings.list(current.roles(), overrides), newest, overrides.keys(),
@@ -409,7 +409,8 @@ final class ClusterUpdateService implements UpdateService {
     /** The controller may note how a first version has started while the next is checked. That is no reason to refuse it. */
     private CompletionStage<Accepted> despiteNote(
             DeploymentState state, Function<DeploymentState, CompletionStage<Accepted>> work) {
-        return work.apply(state).exceptionallyCompose(failure -> state.versions().unjudgedFirst().isPresent()
+        return work.apply(state).exceptionallyCompose(failure ->
+                (state.versions().unjudgedFirst().isPresent() || state.versions().firstStart().isPresent())
                 && Failures.cause(failure) instanceof FabricException known && known.code() == FabricErrorCode.UPDATE_CONFLICT
                 ? anyState(state.name()).thenCompose(now -> now.hasOnlyNotedFirstStartSince(state) ? work.apply(now)
                         : CompletableFuture.failedStage(failure))
@@ -500,13 +501,13 @@ final class ClusterUpdateService implements UpdateService {
             CompletionStage<PackageManifest> withKeys = carried.keys().isEmpty()
                     ? CompletableFuture.completedStage(packaged) : explained(packages.manifest(digest, carried.keys()));
             return withKeys.thenCompose(manifest -> {
-                Overrides kept = DatabasePins.keepingLogins(state.current().databases(),
+                Overrides kept = DatabasePins.keepingLogins(state.latest().databases(),
                         RoleSpec.databasesOf(RoleValues.roles(manifest, Overrides.NONE)), change.overrides());
                 if (!kept.values().isEmpty()) {
                     return prepare(state, cause, digest, earlier, change.with(kept));
                 }
-                Overrides next = RoleValues.yieldedToNewRules(carried, state.current(), manifest, change)
-                        .and(ProcfileCounts.kept(state.current(), manifest, cause, change))
+                Overrides next = RoleValues.yieldedToNewRules(carried, state.latest(), manifest, change)
+                        .and(ProcfileCounts.kept(state.latest(), manifest, cause, change))
                         .and(cause == Cause.ROLLBACK ? RoleValues.countsOfLostRules(state.current(), manifest) : Overrides.NONE);
                 // Checked first, so that no more secrets are looked up than a deployment may have.
                 DeployablePackage checked = DeployablePackage.of(state.name(), digest, manifest, next, settings);

@@ -48,7 +48,7 @@ record DeploymentBuilds(FabricActors actors, SecretValues secrets) {
     private CompletionStage<BuildInputs> inputs(DeploymentState state, Change change) {
         BuildLedger ledger = BuildLedger.of(state);
         BuildOptions options = ledger.options().after(change.build().edit());
-        Map<String, Variable> variables = BuildVariables.resolved(options, state.current(), change);
+        Map<String, Variable> variables = BuildVariables.resolved(options, state.latest(), change);
         return pinned(state, variables).thenApply(pinned -> new BuildInputs(
                 state.tenure(), actors.projectOf(state), state.revision(), ledger.highestBuild(),
                 Optional.of(options.command()).filter(line -> !line.isEmpty()), textsOf(variables, Source.VALUE), pinned));

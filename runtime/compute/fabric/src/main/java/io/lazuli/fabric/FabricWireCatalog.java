@@ -36,6 +36,7 @@ import io.lazuli.fabric.deployment.DeploymentReply;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.EndedNode;
+import io.lazuli.fabric.deployment.FirstStart;
 import io.lazuli.fabric.deployment.Footprint;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.Update;
@@ -158,6 +159,9 @@ public final class FabricWireCatalog implements WireCatalog {
                 .message(2296, DeploymentRequest.FollowRule.class)
                 .message(2297, BlobFeed.class)
                 .message(2800, DeploymentRequest.SetMaintenance.class)
-                .message(2801, DeploymentRequest.SetStagedShare.class);
+                .message(2801, DeploymentRequest.SetStagedShare.class)
+                .message(2830, FirstStart.class)
+                .message(2831, DeploymentRequest.NoteReadyRoles.class)
+                .message(2832, DeploymentRequest.KeepUpdate.class);
     }
 }

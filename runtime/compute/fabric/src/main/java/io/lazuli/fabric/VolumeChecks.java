@@ -47,7 +47,8 @@ record VolumeChecks(FabricActors actors) {
         return ofUndone(state, failed.version()).thenApply(hint -> {
             versions.add(hint.map(text -> failed.ended(failed.outcome(), failed.error() + "; " + text)).orElse(failed));
             return new History(
-                    history.current(), history.staged(), history.stagedRoles(), history.update(), versions, history.hasImages());
+                    history.current(), history.staged(), history.stagedRoles(), history.update(), versions, history.hasImages(),
+                    history.unreleased());
         });
     }
 

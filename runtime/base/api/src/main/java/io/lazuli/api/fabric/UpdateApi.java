@@ -101,9 +101,10 @@ public final class UpdateApi {
 
     public record Difference(String key, @Nullable String before, @Nullable String after, boolean overridden) {}
 
+    /** @param unreleased the version that is kept although its jobs of {@code before-update} have failed; current is 0 then */
     public record History(
             int current, @Nullable Integer staged, List<StagedRole> stagedRoles, @Nullable Progress update,
-            List<Version> versions) {}
+            List<Version> versions, @Omittable Integer unreleased) {}
 
     public record StagedRole(String name, List<String> urls) {}
 
@@ -117,9 +118,10 @@ public final class UpdateApi {
      * @param images by role; absent if there are none, or if its package is gone
      * @param build the number of the build that has made its package, if one has
      * @param commit of that build's source, if it is known
+     * @param takenBack of an undone update since the current version: the names of the settings whose changes were lost with it
      */
     public record Version(
             int version, String cause, String packageDigest, long atMillis, String outcome, String error,
             List<String> overridden, @Omittable Map<String, Deployment.Image> images, @Omittable Integer build,
-            @Omittable String commit) {}
+            @Omittable String commit, @Omittable List<String> takenBack) {}
 }

@@ -44,7 +44,11 @@ public final class HistoryCommand extends CloudCommand {
         List<UpdateApi.Version> built = history.versions().stream().filter(entry -> entry.build() != null).toList();
         Table builds = new Table("VERSION", "BUILD", "COMMIT");
         built.forEach(entry -> builds.row(entry.version(), entry.build(), BuildText.shortCommit(entry.commit())));
-        return table + (withImages.isEmpty() ? "" : "\n\n" + images) + (built.isEmpty() ? "" : "\n\n" + builds);
+        List<UpdateApi.Version> undone = history.versions().stream().filter(entry -> entry.takenBack() != null).toList();
+        Table settings = new Table("VERSION", "SETTINGS TAKEN BACK");
+        undone.forEach(entry -> settings.row(entry.version(), String.join(", ", entry.takenBack())));
+        return table + (withImages.isEmpty() ? "" : "\n\n" + images) + (built.isEmpty() ? "" : "\n\n" + builds)
+                + (undone.isEmpty() ? "" : "\n\n" + settings);
     }
 
     private static String standing(History history, int version) {
@@ -57,6 +61,9 @@ public final class HistoryCommand extends CloudCommand {
         }
         if (history.current() == version) {
             return "live";
+        }
+        if (Objects.equals(history.unreleased(), version)) {
+            return "kept";
         }
         return Objects.equals(history.staged(), version) ? "staged" : "";
     }

@@ -18,6 +18,7 @@ import io.lazuli.cli.traffic.TrafficText;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -180,13 +181,19 @@ public final class UpdateWatch {
         int current = history.current();
         String running = name + (current == 0 ? " runs nothing" : " runs version " + current);
         String outcome = entry.outcome();
+        Optional<String> takenBack = Optional.ofNullable(entry.takenBack())
+                .map(keys -> "The changes of these settings are taken back: " + String.join(", ", keys));
         if (!cancelling && !outcome.equals("succeeded")) {
+            boolean neverCameUp = outcome.equals("failed") && history.versions().stream()
+                    .noneMatch(one -> one.version() == current && one.outcome().equals("succeeded"));
             throw new CliException(switch (outcome) {
-                case "failed" -> "version " + version + " has failed, and " + running + ": " + entry.error();
+                case "failed" -> textOfFailure(history, entry, running);
                 case "cancelled" -> "the update to version " + version + " was cancelled, and " + running;
                 default -> name + " is being removed";
-            });
+            } + takenBack.map(text -> "\n" + text + (neverCameUp ? ". Give them again, together with what is missing." : ""))
+                    .orElse(""));
         }
+        takenBack.ifPresent(console::print);
         if (!summary) {
             return;
         }
@@ -204,6 +211,16 @@ public final class UpdateWatch {
             console.print("Version " + history.staged() + " is staged. 'lazuli swap " + name + "' makes it live.");
             history.stagedRoles().forEach(role -> printUrls(console, role.name(), role.urls()));
         }
+    }
+
+    private String textOfFailure(History history, UpdateApi.Version entry, String running) {
+        boolean unreleased = Objects.equals(history.unreleased(), version);
+        if (!unreleased && history.current() != version) {
+            return "version " + version + " has failed, and " + running + ": " + entry.error();
+        }
+        return "version " + version + " has failed" + (unreleased ? ", and " + running : "") + ": " + entry.error()
+                + "\nIt is kept with its settings, because no version of " + name + " has come up yet. 'lazuli set " + name
+                + " KEY=VALUE' adds to them and " + (unreleased ? "runs the jobs again." : "starts it again.");
     }
 
     private void tell(String news) {

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param requestIds of the request that made it, and of one that cancelled it
  * @param atMillis when it was asked for, epoch milliseconds
- * @param error why it failed; empty otherwise. A first version that has not come up has one, although it is live
+ * @param error why it failed; empty otherwise. A first or kept version that has not come up has one, although it is live
  * @param dataOfVersion of a rollback with data: the version to whose state the volumes return. Otherwise it is 0
  */
 public record HistoryEntry(
@@ -41,6 +41,11 @@ public record HistoryEntry(
     /** Whether all of production has run it, so that a rollback may return to it. */
     public boolean wasLive() {
         return outcome == Outcome.SUCCEEDED && cause != Cause.STAGE;
+    }
+
+    /** The outcome that people are told: a live version that has not come up has failed. */
+    public Outcome shownOutcome() {
+        return wasLive() && !error.isEmpty() ? Outcome.FAILED : outcome;
     }
 
     /** Whether the cloud has made it, for new versions of secrets. Its cause is {@link Cause#SET}. */

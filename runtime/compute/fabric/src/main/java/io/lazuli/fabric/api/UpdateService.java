@@ -247,14 +247,15 @@ public interface UpdateService {
      * @param current 0 until the migration of a first deploy has succeeded
      * @param staged 0 if there is none
      * @param versions oldest first
+     * @param unreleased the version that is kept although its migration has failed; 0 if there is none
      */
     record History(
             int current, int staged, List<WebRoleInfo> stagedRoles, Optional<Progress> update, List<HistoryEntry> versions,
-            boolean hasImages) {
+            boolean hasImages, int unreleased) {
 
         public History(
                 int current, int staged, List<WebRoleInfo> stagedRoles, Optional<Progress> update, List<HistoryEntry> versions) {
-            this(current, staged, stagedRoles, update, versions, false);
+            this(current, staged, stagedRoles, update, versions, false, 0);
         }
     }
 

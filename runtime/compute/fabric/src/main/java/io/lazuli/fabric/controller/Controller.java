@@ -284,7 +284,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
                     .tell(new JobReply.Refused(FabricErrorCode.OTHER_PROJECT, ProjectAssignment.textOfForeign(ask.deployment())));
             case AskJobs ask -> jobs.ask(fleet.deployment(ask.deployment()), ask.request(), ask.replyTo());
             case JobsHeard(JobCoordinators.Notice notice) -> {
-                notice.verdict().ifPresent(verdict -> updates.ask(notice.deployment(), verdict));
+                notice.verdict().ifPresent(verdict -> updates.submitVerdict(notice.deployment(), verdict));
                 if (jobs.hear(notice)) {
                     fleet.claimed(notice.deployment(), notice.claims());
                     news();

@@ -13,7 +13,7 @@ import java.util.function.Function;
 
 /**
  * Decides whether the history marks a first version as failed. That version is live at once and cannot be rolled back, so a
- * failure is only recorded. The mark is cleared if the version comes up after all. Pure.
+ * failure is only recorded. The mark is cleared if the version comes up after all, as is that of a kept update. Pure.
  */
 record FirstStartEvaluator(long defaultStartTimeoutMillis) {
 

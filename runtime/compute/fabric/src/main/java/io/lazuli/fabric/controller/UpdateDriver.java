@@ -28,7 +28,9 @@ final class UpdateDriver {
     private final Clock clock;
     private final FormatLevel level;
     private final long startTimeoutMillis;
+    private final long startedAtMillis;
     private final Map<String, UpdateEvaluator> evaluators = new HashMap<>();
+    private final Map<String, ReadyRoleTracker> trackers = new HashMap<>();
     private final Set<String> asked = new HashSet<>();
 
     UpdateDriver(Fleet fleet, DeploymentReader reader, Clock clock, Config config, FormatLevel level) {
@@ -36,6 +38,7 @@ final class UpdateDriver {
         this.reader = reader;
         this.clock = clock;
         this.level = level;
+        this.startedAtMillis = clock.epochMillis();
         this.startTimeoutMillis = config.getDuration("lazuli.host.health.start-timeout").toMillis();
     }
 
@@ -46,14 +49,17 @@ final class UpdateDriver {
         for (DeploymentState state : updating) {
             Optional<DeploymentRequest> request = evaluators
                     .computeIfAbsent(state.name(), name -> new UpdateEvaluator(startTimeoutMillis))
-                    .judge(state, fleet::sighting, TimeUnit.NANOSECONDS.toMillis(clock.nanos()));
-            request.ifPresent(decided -> ask(state.name(), decided));
+                    .judge(state, fleet::sighting, tolerance(state), TimeUnit.NANOSECONDS.toMillis(clock.nanos()));
+            request.ifPresent(decided -> submitVerdict(state.name(), decided));
         }
         return !updating.isEmpty();
     }
 
     /** To be called when nodes have reported, and now and then. */
     void noteFirstStarts() {
+        trackers.entrySet().removeIf(known -> !isActive(known.getKey()));
+        fleet.deployments().stream().filter(state -> isActive(state.name())).forEach(state -> observe(state).note(state)
+                .filter(note -> level.hasReached(FormatLevel.ATTRIBUTES)).ifPresent(note -> ask(state.name(), note)));
         if (level.hasReached(FormatLevel.APPLICATIONS)) {
             FirstStartEvaluator evaluator = new FirstStartEvaluator(startTimeoutMillis);
             fleet.deployments().forEach(state ->
@@ -61,8 +67,29 @@ final class UpdateDriver {
         }
     }
 
+    private boolean isActive(String name) {
+        return fleet.deployment(name).phase() == DeploymentState.Phase.ACTIVE;
+    }
+
+    private ReadyRoleTracker observe(DeploymentState state) {
+        ReadyRoleTracker tracker = trackers.compute(state.name(),
+                (name, known) -> known != null && known.tracks(state) ? known : new ReadyRoleTracker(state, startedAtMillis));
+        tracker.observe(state, fleet::sighting, clock.epochMillis());
+        return tracker;
+    }
+
+    private Optional<FailureTolerance> tolerance(DeploymentState state) {
+        return level.hasReached(FormatLevel.ATTRIBUTES) ? observe(state).tolerance(state) : Optional.empty();
+    }
+
+    /** Passes on what an evaluator or the coordinator of jobs has decided about an update. */
+    void submitVerdict(String name, DeploymentRequest verdict) {
+        DeploymentState state = fleet.deployment(name);
+        ask(name, isActive(name) ? tolerance(state).map(found -> found.applyTo(verdict, state)).orElse(verdict) : verdict);
+    }
+
     /** Drops the request while another one is under way. */
-    void ask(String name, DeploymentRequest request) {
+    private void ask(String name, DeploymentRequest request) {
         if (asked.add(name)) {
             reader.ask(name, request, Controller.UpdateAnswered::new);
         }

@@ -43,12 +43,17 @@ final class UpdateEvaluator {
     /** How long a copy may wait for a node, its package or the end of its predecessor. */
     static final long MAX_UNSTARTED_MILLIS = 900_000;
 
-    private enum Health { UNDECIDED, HEALTHY, UNPLACED, BAD }
+    private enum Health { UNDECIDED, HELD, HEALTHY, UNPLACED, BAD }
 
     private record Verdict(Health health, String error) {
         static final Verdict UNDECIDED = new Verdict(Health.UNDECIDED, "");
         static final Verdict UNPLACED = new Verdict(Health.UNPLACED, "");
         static final Verdict HEALTHY = new Verdict(Health.HEALTHY, "");
+        static final Verdict HELD = new Verdict(Health.HELD, "");
+
+        boolean isDecided() {
+            return health != Health.UNDECIDED && health != Health.HELD;
+        }
     }
 
     /** How long a value has been the same. */
@@ -87,14 +92,16 @@ final class UpdateEvaluator {
     }
 
     /**
-     * To be called several times a second.
+     * To be called several times a second. A failure that is tolerated ends no step early, so the other roles are judged to the
+     * end.
      *
      * @param state with an update
+     * @param tolerance empty if any failure undoes it
      * @param nowMillis of a monotonic clock
      * @return what to ask the deployment, if anything
      */
-    Optional<DeploymentRequest> judge(
-            DeploymentState state, Function<InstanceSpec, CopyObservation> observations, long nowMillis) {
+    Optional<DeploymentRequest> judge(DeploymentState state, Function<InstanceSpec, CopyObservation> observations,
+            Optional<FailureTolerance> tolerance, long nowMillis) {
         Update update = state.update().orElseThrow();
         if (revision != state.revision()) {
             revision = state.revision();
@@ -105,6 +112,9 @@ final class UpdateEvaluator {
                 watched.stream().map(copy -> verdict(copy, observations.apply(copy.spec()), update, nowMillis)).toList();
         long stepMillis = step.millis(List.of(update.target().number(), update.stage(), update.step()), nowMillis);
         Optional<Verdict> bad = verdicts.stream().filter(verdict -> verdict.health() == Health.BAD).findFirst();
+        if (bad.isPresent() && tolerance.isPresent() && update.stage() == UpdateStage.ROLLING) {
+            return despiteFailure(state, verdicts, tolerance.get(), bad.get().error(), stepMillis);
+        }
         // During a rollback nothing better is left, so a bad old copy does not hold the others up.
         if (bad.isPresent() && update.stage() != UpdateStage.REVERTING && !update.halted()) {
             return Optional.of(new DeploymentRequest.AbortUpdate(update.target().number(), bad.get().error()));
@@ -112,9 +122,33 @@ final class UpdateEvaluator {
         boolean done = switch (update.stage()) {
             case MIGRATING, PAUSED -> false;
             case ROLLING, REVERTING ->
-                    watched.isEmpty() || (!verdicts.contains(Verdict.UNDECIDED) && stepMillis >= minReadyMillis(update));
+                    watched.isEmpty() || (verdicts.stream().allMatch(Verdict::isDecided) && stepMillis >= minReadyMillis(update));
         };
         return done ? Optional.of(new DeploymentRequest.AdvanceUpdate(state.revision())) : Optional.empty();
+    }
+
+    /** The roles that never were Ready hold up no step any more, because the update has failed whatever they do. */
+    private Optional<DeploymentRequest> despiteFailure(
+            DeploymentState state, List<Verdict> verdicts, FailureTolerance tolerance, String error, long stepMillis) {
+        Update update = state.update().orElseThrow();
+        boolean decided = stepMillis >= minReadyMillis(update);
+        for (int index = 0; index < watched.size(); index++) {
+            InstanceSpec spec = watched.get(index).spec();
+            Verdict verdict = verdicts.get(index);
+            if (tolerance.tolerates(spec.key().role())) {
+                continue;
+            }
+            // It would wait in vain for a role that it newly depends on.
+            boolean blocked = verdict.health() == Health.HELD
+                    && spec.options().image().dependsOn().stream().anyMatch(tolerance::tolerates);
+            if (verdict.health() == Health.BAD || blocked) {
+                return Optional.of(
+                        new DeploymentRequest.AbortUpdate(update.target().number(), blocked ? error : verdict.error()));
+            }
+            decided &= verdict.isDecided();
+        }
+        return !decided ? Optional.empty() : Optional.of(
+                update.isAtLastStep() ? tolerance.keep(state, error) : new DeploymentRequest.AdvanceUpdate(state.revision()));
     }
 
     private Verdict verdict(DesiredCopy copy, CopyObservation observation, Update update, long nowMillis) {
@@ -125,7 +159,7 @@ final class UpdateEvaluator {
         boolean held = observation.whyUnplaced().startsWith(DeploymentApi.Instance.AWAITS_ROLE);
         long heldMillis = watch.held.millis(held, nowMillis);
         if (held) {
-            return heldMillis < maxHeldMillis(update) ? Verdict.UNDECIDED
+            return heldMillis < maxHeldMillis(update) ? Verdict.HELD
                     : bad(copy, "could not be started", observation.whyUnplaced());
         }
         Optional<InstanceStatus> run = observation.status().filter(status -> observation.reachable() && hasRun(status));

@@ -108,6 +108,12 @@ public sealed interface DeploymentEvent extends DurableRecord {
     /** See {@link DeploymentRequest.NoteFirstStart}. From the format level {@code APPLICATIONS} on. */
     record FirstStartNoted(String error) implements UpdateEvent {}
 
+    /** See {@link FirstStart}. This and the next from the format level {@code ATTRIBUTES} on. */
+    record ReadyRolesNoted(List<String> readyRoles) implements UpdateEvent {}
+
+    /** The update has failed and ends, but is not undone. */
+    record UpdateKept(String error, List<String> readyRoles) implements UpdateEvent {}
+
     record RemovalRequested(long atMillis, Disposal disposal) implements DeploymentEvent {
         public RemovalRequested(long atMillis) {
             this(atMillis, Disposal.KEEP);

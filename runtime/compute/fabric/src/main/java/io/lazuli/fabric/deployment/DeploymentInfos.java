@@ -56,7 +56,8 @@ public final class DeploymentInfos {
                 versions.number(), versions.staged().map(Version::number).orElse(0),
                 WebRoles.served(state).stream().filter(WebRoleInfo::staged).toList(),
                 state.update().map(update -> new Rollout(state.name(), state.current(), update).progress()), versions.history(),
-                state.rolesOfAllVersions().stream().anyMatch(role -> role.options().hasImage()));
+                state.rolesOfAllVersions().stream().anyMatch(role -> role.options().hasImage()),
+                versions.unreleased().map(Version::number).orElse(0));
     }
 
     private DeploymentInfos() {}

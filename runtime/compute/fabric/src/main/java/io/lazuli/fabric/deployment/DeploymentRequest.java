@@ -92,6 +92,15 @@ public sealed interface DeploymentRequest extends WireMessage {
      */
     record NoteFirstStart(long revision, String error) implements UpdateRequest {}
 
+    /**
+     * The controller's word that no version has come up before, and that these roles have been Ready. This and the next from
+     * the format level {@code ATTRIBUTES} on.
+     */
+    record NoteReadyRoles(long revision, List<String> readyRoles) implements UpdateRequest {}
+
+    /** The controller's word that the version has failed, but only in roles that never were Ready. */
+    record KeepUpdate(long revision, String error, List<String> readyRoles) implements UpdateRequest {}
+
     /** Creates it stopped. This and the next from the format level {@code BACKUPS} on. */
     record Restore(
             String requestId, List<RoleSpec> roles, long createdAtMillis, List<HistoryEntry> history,

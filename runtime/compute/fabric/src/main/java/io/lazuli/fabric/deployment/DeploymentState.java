@@ -292,9 +292,9 @@ public record DeploymentState(
         return tenure.tenancy();
     }
 
-    /** The roles of all versions. A name can occur twice. */
+    /** The roles of all versions, also of an unreleased one. A name can occur twice. */
     public List<RoleSpec> rolesOfAllVersions() {
-        return allVersions().flatMap(version -> version.roles().stream()).toList();
+        return Stream.concat(allVersions(), versions.unreleased().stream()).flatMap(version -> version.roles().stream()).toList();
     }
 
     /** Whether a role of any version waits for another. */
@@ -310,7 +310,7 @@ public record DeploymentState(
 
     /** Whether a role of any version has {@code isolation = node}. */
     public boolean runsInNode() {
-        return allVersions().flatMap(version -> version.roles().stream()).anyMatch(role -> role.isolation() == Isolation.NODE);
+        return rolesOfAllVersions().stream().anyMatch(role -> role.isolation() == Isolation.NODE);
     }
 
     /** In all versions that share the copy. @param generation 0 for that of the current version */
@@ -344,10 +344,20 @@ public record DeploymentState(
         return revision == deployedRevision + (builds.isPresent() ? 1 : 0);
     }
 
-    /** Whether all that has happened since is one note on how the first version has started. */
+    /** Whether all that has happened since are notes on how the current version has started, one of each kind at most. */
     public boolean hasOnlyNotedFirstStartSince(DeploymentState earlier) {
-        return versions.unjudgedFirst()
-                .filter(first -> equals(earlier.apply(new DeploymentEvent.FirstStartNoted(first.error())))).isPresent();
+        String error = versions.history().stream().filter(entry -> entry.version() == versions.number())
+                .map(HistoryEntry::error).findAny().orElse("");
+        DeploymentEvent ofError = new DeploymentEvent.FirstStartNoted(error);
+        DeploymentEvent ofRoles = new DeploymentEvent.ReadyRolesNoted(versions.firstStart().map(FirstStart::readyRoles)
+                .orElseGet(() -> roles.stream().map(RoleSpec::name).toList()));
+        return Stream.of(earlier.apply(ofError), earlier.apply(ofRoles), earlier.apply(ofError).apply(ofRoles))
+                .anyMatch(this::equals);
+    }
+
+    /** The version that runs use and the next update builds on: the unreleased one if there is one, else the current one. */
+    public Version latest() {
+        return versions.unreleased().orElseGet(this::current);
     }
 
     /** During an update, the version before it. */

@@ -116,7 +116,7 @@ public final class ProjectAssignment {
             return Optional.of("'" + name + "' runs workflows, whose hub cannot move with it; purge them, and run 'lazuli stop "
                     + name + "' first");
         }
-        Optional<DatabaseRef> database = state.allVersions().flatMap(version -> version.databases().stream()).findFirst();
+        Optional<DatabaseRef> database = RoleSpec.databasesOf(state.rolesOfAllVersions()).stream().findFirst();
         if (database.isPresent()) {
             return Optional.of("'" + name + "' names the database '" + database.get().database()
                     + "', which stays in its project; take that back with 'lazuli set " + name + " --key databases=' first");

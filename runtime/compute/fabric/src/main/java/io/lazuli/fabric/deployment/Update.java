@@ -71,7 +71,16 @@ public record Update(
         return stage == UpdateStage.MIGRATING || step == BEFORE_STEPS;
     }
 
-    boolean isReversible() {
+    public boolean isMigrating() {
+        return stage == UpdateStage.MIGRATING;
+    }
+
+    /** Whether all instances are replaced, and are watched once more. */
+    public boolean isAtLastStep() {
+        return stage == UpdateStage.ROLLING && step == Rollout.LAST_STEP;
+    }
+
+    public boolean isReversible() {
         return newEventType.isEmpty();
     }
 

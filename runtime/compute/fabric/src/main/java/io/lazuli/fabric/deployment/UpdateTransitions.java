@@ -7,15 +7,18 @@ import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.fabric.deployment.DeploymentEvent.FirstStartNoted;
 import io.lazuli.fabric.deployment.DeploymentEvent.NewEventTypeNoted;
+import io.lazuli.fabric.deployment.DeploymentEvent.ReadyRolesNoted;
 import io.lazuli.fabric.deployment.DeploymentEvent.StagedDiscarded;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateEnded;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateHalted;
+import io.lazuli.fabric.deployment.DeploymentEvent.UpdateKept;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateMoved;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateReversed;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateStarted;
 import io.lazuli.fabric.deployment.DeploymentState.Decision;
 import io.lazuli.host.RoleKind;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -29,6 +32,7 @@ import java.util.function.Supplier;
  * </pre>
  *
  * Once entities have stored an event that the current version lacks, a failure pauses the update. Another deploy may replace it.
+ * While no version has come up, the controller may have a failed update kept ({@link FirstStart}).
  */
 final class UpdateTransitions {
 
@@ -60,6 +64,13 @@ final class UpdateTransitions {
             case DeploymentRequest.NoteFirstStart note -> versions.unjudgedFirst()
                     .filter(first -> note.revision() == state.revision() && !first.error().equals(note.error()))
                     .map(first -> Decision.persist(new FirstStartNoted(note.error()))).orElseGet(Decision::nothing);
+            case DeploymentRequest.NoteReadyRoles note ->
+                    note.revision() == state.revision() && versions.update().isEmpty() && versions.number() != 0
+                            ? Decision.persist(new ReadyRolesNoted(note.readyRoles())) : Decision.nothing();
+            case DeploymentRequest.KeepUpdate keep -> versions.update()
+                    .filter(update -> keep.revision() == state.revision() && (update.isMigrating() || update.isAtLastStep()))
+                    .map(update -> Decision.persist(new UpdateKept(keep.error(), keep.readyRoles())))
+                    .orElseGet(Decision::nothing);
             case DeploymentRequest.DiscardStaged discard -> versions.update().map(this::busy)
                     .orElseGet(() -> versions.staged().isEmpty() ? Decision.nothing() : Decision.persist(new StagedDiscarded()));
         };
@@ -258,6 +269,9 @@ final class UpdateTransitions {
             }
             case UpdateEnded e -> update().stage() == UpdateStage.REVERTING ? undone(versions) : succeeded();
             case FirstStartNoted e -> state.next(state.current(), versions.withFirstError(e.error()));
+            case ReadyRolesNoted e -> state.next(state.current(),
+                    versions.withFirstStart(FirstStart.of(versions.firstStart(), e.readyRoles(), state.current())));
+            case UpdateKept e -> update().isMigrating() ? keptUnreleased(e) : keptLive(e);
             case StagedDiscarded e -> state.next(state.current(), versions.with(Optional.empty(), Optional.empty()));
         };
     }
@@ -282,9 +296,32 @@ final class UpdateTransitions {
         return state.next(state.current(), known.with(Optional.empty(), staged));
     }
 
-    private DeploymentState succeeded() {
-        Versions noted = versions.withLastEntry(entry -> entry.ended(Outcome.SUCCEEDED, ""));
+    /** It is live with an error, as a first version that has not come up is. */
+    private DeploymentState keptLive(UpdateKept kept) {
+        return state.next(update().target(), versions.withLastEntry(entry -> entry.ended(Outcome.SUCCEEDED, kept.error()))
+                .with(Optional.empty(), Optional.empty())
+                .withFirstStart(FirstStart.of(versions.firstStart(), kept.readyRoles(), update().target())));
+    }
+
+    private DeploymentState keptUnreleased(UpdateKept kept) {
         Version target = update().target();
+        Version none = new Version(
+                0, target.packageDigest(), List.of(), target.overrides(), target.firstGeneration(), Map.of(), Map.of());
+        return state.next(none, versions.withLastEntry(entry -> entry.ended(Outcome.FAILED, kept.error()))
+                .with(Optional.empty(), Optional.empty())
+                .withFirstStart(Optional.of(new FirstStart(List.of(), Optional.of(target)))));
+    }
+
+    /** The roles whose new instances the update has found healthy. */
+    private List<String> provenRoles() {
+        return state.desiredCopies().stream().filter(DesiredCopy::watched).map(copy -> copy.spec().key().role()).toList();
+    }
+
+    private DeploymentState succeeded() {
+        Version target = update().target();
+        Optional<FirstStart> firstStart = update().cause() == Cause.STAGE ? versions.firstStart()
+                : versions.firstStart().flatMap(known -> FirstStart.of(Optional.of(known), provenRoles(), target));
+        Versions noted = versions.withLastEntry(entry -> entry.ended(Outcome.SUCCEEDED, "")).withFirstStart(firstStart);
         return switch (update().cause()) {
             case DEPLOY, SET, ROLLBACK -> state.next(target, noted.with(Optional.empty(), Optional.empty()));
             case STAGE -> state.next(state.current(), noted.with(Optional.empty(), Optional.of(target)));

@@ -13,13 +13,16 @@ import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.fabric.deployment.DeploymentEvent.FirstStartNoted;
 import io.lazuli.fabric.deployment.DeploymentEvent.NewEventTypeNoted;
+import io.lazuli.fabric.deployment.DeploymentEvent.ReadyRolesNoted;
 import io.lazuli.fabric.deployment.DeploymentEvent.StagedDiscarded;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateEnded;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateEvent;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateHalted;
+import io.lazuli.fabric.deployment.DeploymentEvent.UpdateKept;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateMoved;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateReversed;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateStarted;
+import io.lazuli.fabric.deployment.FirstStart;
 import io.lazuli.fabric.deployment.Update;
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.deployment.Versions;
@@ -48,6 +51,8 @@ final class UpdateFormat {
             case UpdateHalted e -> "update-halted/1";
             case StagedDiscarded e -> "update-discarded/1";
             case FirstStartNoted e -> "update-first-start-noted/1";
+            case ReadyRolesNoted e -> "update-ready-roles-noted/1";
+            case UpdateKept e -> "update-kept/1";
         };
     }
 
@@ -69,6 +74,8 @@ final class UpdateFormat {
             case UpdateHalted e -> json.put("error", e.error());
             case StagedDiscarded e -> { }
             case FirstStartNoted e -> json.put("error", e.error());
+            case ReadyRolesNoted e -> writeReadyRoles(json, e.readyRoles());
+            case UpdateKept e -> writeReadyRoles(json.put("error", e.error()), e.readyRoles());
         }
     }
 
@@ -85,8 +92,18 @@ final class UpdateFormat {
             case "update-halted/1" -> new UpdateHalted(text(json, "error"));
             case "update-discarded/1" -> new StagedDiscarded();
             case "update-first-start-noted/1" -> new FirstStartNoted(text(json, "error"));
+            case "update-ready-roles-noted/1" -> new ReadyRolesNoted(readyRoles(json));
+            case "update-kept/1" -> new UpdateKept(text(json, "error"), readyRoles(json));
             default -> throw DurableFormat.unknown(manifest);
         };
+    }
+
+    private static void writeReadyRoles(ObjectNode owner, List<String> roles) {
+        roles.forEach(owner.putArray("readyRoles")::add);
+    }
+
+    private static List<String> readyRoles(JsonNode owner) {
+        return field(owner, "readyRoles").valueStream().map(JsonNode::asText).toList();
     }
 
     static void writeOverrides(ObjectNode owner, Overrides overrides) {
@@ -137,7 +154,7 @@ final class UpdateFormat {
     /** Nothing for a deployment that is as an earlier release left it. */
     static void writeVersions(ObjectNode owner, Versions versions) {
         if (versions.history().isEmpty() || (versions.history().size() == 1 && versions.number() == 1
-                && versions.overrides().equals(Overrides.UNKNOWN))) {
+                && versions.overrides().equals(Overrides.UNKNOWN) && versions.firstStart().isEmpty())) {
             return;
         }
         ObjectNode json = owner.putObject("versions").put("number", versions.number());
@@ -146,6 +163,11 @@ final class UpdateFormat {
         versions.staged().ifPresent(staged -> writeVersion(json.putObject("staged"), staged));
         ArrayNode history = json.putArray("history");
         versions.history().forEach(entry -> writeEntry(history.addObject(), entry));
+        versions.firstStart().ifPresent(first -> {
+            ObjectNode own = json.putObject("firstStart");
+            writeReadyRoles(own, first.readyRoles());
+            first.unreleased().ifPresent(version -> writeVersion(own.putObject("unreleased"), version));
+        });
     }
 
     static Versions versions(JsonNode json) {
@@ -153,7 +175,9 @@ final class UpdateFormat {
         field(json, "history").forEach(entry -> history.add(entry(entry)));
         return new Versions(
                 (int) number(json, "number"), overrides(json), Optional.ofNullable(json.get("update")).map(UpdateFormat::update),
-                Optional.ofNullable(json.get("staged")).map(UpdateFormat::version), history);
+                Optional.ofNullable(json.get("staged")).map(UpdateFormat::version), history,
+                Optional.ofNullable(json.get("firstStart")).map(first -> new FirstStart(
+                        readyRoles(first), Optional.ofNullable(first.get("unreleased")).map(UpdateFormat::version))));
     }
 
     static void writeEntry(ObjectNode json, HistoryEntry entry) {

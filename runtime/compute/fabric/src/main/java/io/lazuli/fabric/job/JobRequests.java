@@ -38,7 +38,7 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
         if (!view.isActive()) {
             return beingRemoved();
         }
-        Version current = view.deployment().current();
+        Version current = view.deployment().latest();
         Optional<RoleSpec> named = current.role(start.role());
         if (named.isEmpty()) {
             String roles = current.roles().stream().map(RoleSpec::name).collect(Collectors.joining(", "));

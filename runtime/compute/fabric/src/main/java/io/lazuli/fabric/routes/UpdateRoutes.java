@@ -215,8 +215,9 @@ public record UpdateRoutes(
                 history.stagedRoles().stream().map(role -> new UpdateApi.StagedRole(
                         role.role(), role.exposure().isRouted() ? urls.apply(role) : List.of())).toList(),
                 history.update().map(UpdateRoutes::progress).orElse(null),
-                history.versions().stream().map(entry -> version(entry, images.getOrDefault(entry.packageDigest(), Map.of())))
-                        .toList());
+                history.versions().stream().map(entry -> version(entry, images.getOrDefault(entry.packageDigest(), Map.of()),
+                        TakenBackSettings.of(history, entry))).toList(),
+                history.unreleased() == 0 ? null : history.unreleased());
     }
 
     private static UpdateApi.Progress progress(UpdateService.Progress update) {
@@ -225,17 +226,15 @@ public record UpdateRoutes(
         return new UpdateApi.Progress(update.version(), ApiJson.word(update.stage()), update.step(), steps);
     }
 
-    private static UpdateApi.Version version(HistoryEntry entry, Map<String, ImageOptions> images) {
+    private static UpdateApi.Version version(HistoryEntry entry, Map<String, ImageOptions> images, List<String> takenBack) {
         String cause = entry.followsSecrets() ? "secret" : entry.followsPasswords() ? "password"
                 : entry.isRestart() ? "restart" : ApiJson.word(entry.cause());
-        HistoryEntry.Outcome outcome =
-                entry.wasLive() && !entry.error().isEmpty() ? HistoryEntry.Outcome.FAILED : entry.outcome();
         return new UpdateApi.Version(
                 entry.version(), cause, entry.packageDigest(),
-                entry.atMillis(), ApiJson.word(outcome), Masking.text(entry.error(), entry.overrides()),
+                entry.atMillis(), ApiJson.word(entry.shownOutcome()), Masking.text(entry.error(), entry.overrides()),
                 entry.overrides().values().keySet().stream().sorted().toList(), images(images),
                 entry.origin().exists() ? entry.origin().number() : null,
-                entry.origin().commit().isEmpty() ? null : entry.origin().commit());
+                entry.origin().commit().isEmpty() ? null : entry.origin().commit(), takenBack.isEmpty() ? null : takenBack);
     }
 
     static Answer<Accepted> answer(UpdateService.Accepted accepted) {

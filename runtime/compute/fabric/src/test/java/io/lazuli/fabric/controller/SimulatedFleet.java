@@ -36,12 +36,13 @@ import java.util.stream.Stream;
 
 /**
  * One deployment on simulated nodes, with the controller's real decisions. After every event the controller loses its memory,
- * and the deployment is rebuilt from its stored forms. Each tick checks that no worker runs twice.
+ * and the deployment is rebuilt from its stored forms. Each tick checks that no worker runs twice. Only what it knows of Ready
+ * roles lasts, until {@link #replaceController}.
  */
 final class SimulatedFleet {
 
     static final String NAME = "shop";
-    /** Packages whose code ends at once, never becomes Ready, or cannot be fetched. */
+    /** Packages whose code ends at once, never becomes Ready, or cannot be fetched. A role's setting {@code code} wins. */
     static final String CRASHING = "crashing";
     static final String HANGING = "hanging";
     static final String UNFETCHABLE = "unfetchable";
@@ -60,7 +61,7 @@ final class SimulatedFleet {
         }
 
         InstanceStatus status() {
-            String code = spec.packageDigest();
+            String code = spec.settings().getOrDefault("code", spec.packageDigest());
             boolean ends = code.equals(CRASHING) || code.equals(UNFETCHABLE);
             InstanceState running = ticks == 0 || code.equals(HANGING) ? InstanceState.STARTING : InstanceState.READY;
             InstanceState state = ends ? InstanceState.CYCLING : running;
@@ -75,6 +76,7 @@ final class SimulatedFleet {
     private DeploymentState state = DeploymentState.absent(NAME);
     private Fleet fleet;
     private UpdateEvaluator evaluator;
+    private ReadyRoleTracker tracker;
     private long nowMillis;
     private int requests;
     private Runnable invariant = () -> {};
@@ -82,7 +84,19 @@ final class SimulatedFleet {
     SimulatedFleet(int nodeCount, RoleSpec... roles) {
         IntStream.rangeClosed(1, nodeCount).forEach(this::addNode);
         ask(new DeploymentRequest.Deploy("first", "v1", List.of(roles), Overrides.NONE));
+        tracker = new ReadyRoleTracker(state, nowMillis);
         tick(3);
+    }
+
+    void replaceController() {
+        fleet = null;
+        tracker = new ReadyRoleTracker(state, nowMillis);
+    }
+
+    /** As the coordinator of jobs reports it. */
+    void failMigration() {
+        DeploymentRequest abort = new DeploymentRequest.AbortUpdate(lastEntry().version(), "the job has failed");
+        ask(tracker.tolerance(state).map(tolerance -> tolerance.applyTo(abort, state)).orElse(abort));
     }
 
     DeploymentState state() {
@@ -170,7 +184,9 @@ final class SimulatedFleet {
             List<InstanceKey> workers = runs().filter(run -> !run.spec.overlaps()).map(run -> run.spec.key()).toList();
             assertEquals(Set.copyOf(workers).size(), workers.size(), () -> "an id is not unique: " + workers);
             invariant.run();
-            state.update().flatMap(update -> evaluator.judge(state, fleet::sighting, nowMillis)).ifPresent(this::ask);
+            tracker.observe(state, fleet::sighting, nowMillis);
+            state.update().flatMap(update -> evaluator.judge(state, fleet::sighting, tracker.tolerance(state), nowMillis))
+                    .or(() -> tracker.note(state)).ifPresent(this::ask);
         }
     }
 

@@ -195,7 +195,8 @@ final class SizedCloud {
             check();
             fleet.deploymentsBeingUpdated()
                     .forEach(state -> evaluators.computeIfAbsent(state.name(), any -> new UpdateEvaluator(300_000))
-                    .judge(state, fleet::sighting, nowMillis).ifPresent(request -> ask(state.name(), request)));
+                    .judge(state, fleet::sighting, Optional.empty(), nowMillis)
+                    .ifPresent(request -> ask(state.name(), request)));
         }
     }
 

@@ -289,8 +289,8 @@ class VolumePlacementTest {
         UpdateEvaluator evaluator = new UpdateEvaluator(300_000);
         CopyObservation seen = new CopyObservation(Optional.of(node(2)), reachable,
                 Optional.of(new InstanceStatus(WIKI, 1, InstanceState.FAILED, 0, 0, "too large", 0)), "");
-        assertEquals(Optional.empty(), evaluator.judge(state(), spec -> seen, 0));
-        return evaluator.judge(state(), spec -> seen, afterMillis);
+        assertEquals(Optional.empty(), evaluator.judge(state(), spec -> seen, Optional.empty(), 0));
+        return evaluator.judge(state(), spec -> seen, Optional.empty(), afterMillis);
     }
 
     private void deployOnSecondNode() {

@@ -72,6 +72,8 @@ class FabricDurableSerializerTest {
                 Arguments.of("update-moved/1", new DeploymentEvent.UpdateMoved(UpdateStage.PAUSED, 10_001)),
                 Arguments.of("update-reversed/1", new DeploymentEvent.UpdateReversed("bad", "", Optional.of(0))),
                 Arguments.of("update-first-start-noted/1", new DeploymentEvent.FirstStartNoted("bad")),
+                Arguments.of("update-ready-roles-noted/1", new DeploymentEvent.ReadyRolesNoted(List.of("web"))),
+                Arguments.of("update-kept/1", new DeploymentEvent.UpdateKept("bad", List.of("web"))),
                 Arguments.of("update-ended/1", new DeploymentEvent.UpdateEnded()),
                 Arguments.of("update-discarded/1", new DeploymentEvent.StagedDiscarded()),
                 Arguments.of("removed/1", new DeploymentEvent.Removed(1_700_000_000_004L)),

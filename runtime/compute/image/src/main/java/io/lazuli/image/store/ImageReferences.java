@@ -87,7 +87,7 @@ final class ImageReferences {
         List<String> problems = new ArrayList<>();
         Map<Pinned, Set<Integer>> versions = new LinkedHashMap<>();
         Function<Pinned, Set<Integer>> versionsOf = image -> versions.computeIfAbsent(image, any -> new TreeSet<>());
-        state.allVersions().forEach(
+        Stream.concat(state.allVersions(), state.versions().unreleased().stream()).forEach(
                 version -> ofRoles(version.roles()).forEach(image -> versionsOf.apply(image).add(version.number())));
         state.versions().history().stream().filter(HistoryEntry::wasLive).forEach(entry ->
                 attempt(() -> ofPackage(entry.packageDigest()), "the package of version " + entry.version(), problems)

@@ -109,8 +109,9 @@ final class Surveyor {
     }
 
     private static Past past(History history, JobList jobs) {
-        List<Version> versions = history.versions().stream()
-                .map(entry -> new Version(entry.version(), entry.cause(), entry.outcome(), Survey.cut(entry.error()))).toList();
+        // A live first version that fails has the events of its instances.
+        List<Version> versions = history.versions().stream().map(entry -> new Version(entry.version(), entry.cause(),
+                entry.version() == 1 ? entry.outcome() : entry.shownOutcome(), Survey.cut(entry.error()))).toList();
         List<FailedRun> failed = jobs.runs().stream().filter(run -> run.cause().trigger() != JobService.Trigger.INTERACTIVE)
                 .filter(run -> run.result().state() == RunResult.State.FAILED || run.result().state() == RunResult.State.LOST)
                 .map(run -> new FailedRun(run.role(), run.number(), run.endedAtMillis(), Survey.cut(run.result().error())))

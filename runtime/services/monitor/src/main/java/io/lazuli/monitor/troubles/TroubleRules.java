@@ -73,7 +73,8 @@ final class TroubleRules {
                     "the update to " + version + " has failed and cannot be undone", "old and new instances run side by side",
                     findCause + "deploy a mended version, or go on with 'lazuli resume " + deployment + "'");
             case NEVER_STARTED -> of(Kind.UPDATE, deployment, workProblem, version + " has failed before it started",
-                    "nothing of the deployment runs", findCause + "deploy a mended version");
+                    "nothing of the deployment runs",
+                    findCause + "deploy a mended version, or give what it lacks with 'lazuli set " + deployment + "'");
         };
     }
 

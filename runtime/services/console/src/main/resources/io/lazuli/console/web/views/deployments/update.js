@@ -23,7 +23,8 @@ export function updatePanel(live) {
     const last = versions.at(-1);
     patch(element, live.deployment.removing ? [] : update ? progressCard(live, update, entry(update.version) ?? {}) : [
       // A first version stays current when it fails. The instances then tell how it is now.
-      last?.outcome === 'failed' && last.version !== current && dismissed.get(live.name) !== last.atMillis && failure(live, last),
+      last?.outcome === 'failed' && (last.version !== current || current > 1) && dismissed.get(live.name) !== last.atMillis
+        && failure(live, last),
       staged && stagedNotice(live),
     ]);
   });
@@ -32,7 +33,11 @@ export function updatePanel(live) {
 
 function tellEnd(entry, { staged }) {
   if (entry?.outcome === 'succeeded') toast(`Version ${entry.version} is ${entry.version === staged ? 'staged' : 'live'}.`);
-  if (entry?.outcome === 'cancelled') toast(`Version ${entry.version} is undone.`);
+  if (entry?.outcome === 'cancelled') toast(`Version ${entry.version} is undone.${takenBackText(entry)}`);
+}
+
+function takenBackText({ takenBack }) {
+  return takenBack ? ` The changes of these settings are taken back: ${takenBack.join(', ')}.` : '';
 }
 
 function progressCard(live, update, { cause, outcome, error }) {
@@ -70,17 +75,20 @@ function stepItem({ instances }, index, stage, step) {
     h('div', { class: 'muted small wrap' }, instances.slice(0, MAX_INSTANCES_SHOWN).join(', '), more > 0 && ` and ${more} more`));
 }
 
-function failure(live, { version, error, atMillis }) {
-  const { current } = live.history;
+function failure(live, entry) {
+  const { version, error, atMillis } = entry;
+  const { current, unreleased } = live.history;
+  const running = version === current ? 'is kept' : current ? `version ${current} runs` : 'nothing runs';
+  const kept = (version === current || version === unreleased) && ' No version has come up yet, so its settings stay.';
   const dismiss = () => {
     dismissed.set(live.name, atMillis);
     live.refresh();
   };
   return notice({
-    tone: 'bad', title: `Version ${version} has failed, and ${current ? `version ${current} runs` : 'nothing runs'}`,
+    tone: 'bad', title: `Version ${version} has failed, and ${running}`,
     actions: [button('Show the logs', { small: true, href: deploymentHref(live.name, { tab: 'logs' }) }),
       button('Dismiss', { small: true, onclick: dismiss })],
-  }, h('span', { class: 'wrap' }, sentence(error)));
+  }, h('span', { class: 'wrap' }, sentence(error), kept || takenBackText(entry)));
 }
 
 function stagedNotice(live) {
