@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -166,6 +167,12 @@ public final class LaunchedProcess implements NodeProcess {
     public String stage(String sha256, long sizeBytes, ArchiveSource source, int formatLevel) throws IOException {
         prepared.remove(sha256);
         return new Staging(versions).stage(sha256, sizeBytes, source, formatLevel);
+    }
+
+    @Override
+    public OptionalLong stagedAtMillis(String sha256) {
+        long modifiedMillis = versions.home(sha256).resolve(Staging.MARKER).toFile().lastModified();
+        return modifiedMillis == 0 ? OptionalLong.empty() : OptionalLong.of(modifiedMillis);
     }
 
     @Override

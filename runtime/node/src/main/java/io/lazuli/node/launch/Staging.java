@@ -21,6 +21,9 @@ import java.util.zip.ZipException;
 /** Unpacks a version into the {@link VersionDirectory}, and checks that it can run on this node. */
 record Staging(VersionDirectory versions) {
 
+    /** An empty file in each unpacked version. It is written once. */
+    static final String MARKER = "staged";
+
     /** The archive, its contents twice, and the archives for fast starts. */
     private static final int ROOM_PER_ARCHIVE_BYTE = 5;
     private static final long STORE_RESERVE_BYTES = 1L << 30;
@@ -71,7 +74,7 @@ record Staging(VersionDirectory versions) {
             Path home = scratch.resolve("home");
             DistributionArchive.unpack(archive, scratch.resolve("spool"), home);
             // The launcher then keeps the archives for fast starts in this directory, so they are deleted with it.
-            DurableFiles.replace(home.resolve("staged"), "");
+            DurableFiles.replace(home.resolve(MARKER), "");
             DurableFiles.moveInto(home, versions.home(sha256));
         } catch (PackingException | ZipException | EOFException e) {
             throw new IOException("the archive is damaged or no version of Lazuli: " + e.getMessage(), e);

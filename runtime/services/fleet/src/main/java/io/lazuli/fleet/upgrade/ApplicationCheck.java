@@ -5,18 +5,21 @@ import io.lazuli.fleet.upgrade.UpgradeState.Upgrade;
 import io.lazuli.kernel.Clock;
 import io.lazuli.service.DeploymentInstances;
 import io.lazuli.service.DeploymentInstances.Instance;
+import io.lazuli.service.FailureHistory;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Compares the applications with the stored {@link ApplicationBaseline}, and extends it. The methods block. */
-record ApplicationCheck(DeploymentInstances instances, UpgradeStore store, Clock clock) {
+record ApplicationCheck(
+        DeploymentInstances instances, FailureHistory failures, Optional<NodeProcess> process, UpgradeStore store, Clock clock) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApplicationCheck.class);
     private static final int MAX_NAMED_DEPLOYMENTS = 5;
@@ -29,7 +32,7 @@ record ApplicationCheck(DeploymentInstances instances, UpgradeStore store, Clock
 
     /** Call it before a node's step. */
     void recordSteady(Upgrade upgrade) {
-        Snapshot now = snapshot();
+        Snapshot now = snapshot(upgrade, store.baseline(upgrade.sha256()));
         store.updateBaseline(upgrade.sha256(), baseline -> baseline.withSteady(now));
     }
 
@@ -46,7 +49,7 @@ record ApplicationCheck(DeploymentInstances instances, UpgradeStore store, Clock
         ApplicationBaseline stored = store.baseline(upgrade.sha256()).ignoring(alsoIgnored);
         List<Instance> named;
         try {
-            Snapshot now = snapshot();
+            Snapshot now = snapshot(upgrade, stored);
             ApplicationBaseline baseline = stored.recorded() ? stored : stored.presumed(now, upgrade.previous().keySet());
             Set<String> deployments = new HashSet<>();
             named = baseline.notReadyAgain(now, minReady).stream().sorted(Comparator.comparing(one -> !one.isFailed()))
@@ -60,8 +63,14 @@ record ApplicationCheck(DeploymentInstances instances, UpgradeStore store, Clock
         return named.stream().findFirst().map(first -> new Obstacle(describe(named, stored.recorded()), first.isFailed()));
     }
 
-    private Snapshot snapshot() {
-        return new Snapshot(instances.desired(), clock.epochMillis());
+    /** After a step that has recorded no baseline, it leaves out what was failing before the new version was unpacked. */
+    private Snapshot snapshot(Upgrade upgrade, ApplicationBaseline stored) {
+        OptionalLong stagedMillis = process.filter(own -> !stored.recorded() && !upgrade.previous().isEmpty())
+                .map(own -> own.stagedAtMillis(upgrade.sha256())).orElseGet(OptionalLong::empty);
+        Set<String> failing = stagedMillis.isPresent() ? failures.failingAt(stagedMillis.getAsLong()) : Set.of();
+        return new Snapshot(instances.desired().stream()
+                .filter(one -> !failing.contains(one.deployment() + "/" + one.role() + "/" + one.index())).toList(),
+                clock.epochMillis());
     }
 
     private static String describe(List<Instance> named, boolean recorded) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The process of this node, and the versions of Lazuli that it can run. A version that an upgrade has brought is named by the
@@ -27,6 +28,9 @@ public interface NodeProcess {
 
     /** Unpacks a version, checks that it can run here at the cloud's format level, and returns its name for people. */
     String stage(String sha256, long sizeBytes, ArchiveSource source, int formatLevel) throws IOException;
+
+    /** When the version was unpacked here, in epoch milliseconds. Empty if that is not known. */
+    OptionalLong stagedAtMillis(String sha256);
 
     /** Fails if it is clear that the node would not start again, with that version or else as it is. */
     void checkRestart(Optional<String> version) throws IOException;

@@ -6,6 +6,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.service.DeploymentInstances;
 import io.lazuli.service.Descriptor;
+import io.lazuli.service.FailureHistory;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
@@ -50,7 +51,8 @@ public final class NodeUpgrades implements Service {
         CloudHealth cloud = new ClusterHealth(node, node.require(Hooks.CloudState.class),
                 Duration.ofMillis(keys.millisIn("stop-delay", 0, MAX_DELAY_MILLIS)));
         // Instances report the times of their machines, and not the cloud's.
-        ApplicationCheck applications = new ApplicationCheck(node.require(DeploymentInstances.class), store, node.machineClock());
+        ApplicationCheck applications = new ApplicationCheck(node.require(DeploymentInstances.class),
+                node.require(FailureHistory.class), process, store, node.machineClock());
         node.routes(new UpgradeRoutes(new CloudUpgrades(id, process, store, archive, cloud, applications))::addTo);
 
         Optional<RolloutAgent> agent =

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.service.DeploymentInstances;
+import io.lazuli.service.FailureHistory;
 import io.lazuli.service.blobs.UpgradeArchive;
 import io.lazuli.storage.store.MemoryRowStore;
 import java.io.IOException;
@@ -15,6 +16,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -23,6 +26,7 @@ import java.util.function.UnaryOperator;
 /** Real agents on nodes that only pretend to restart. */
 final class SimulatedCloud implements UpgradeStore, UpgradeArchive, DeploymentInstances {
 
+    static final long STAGED_AT_MILLIS = 1_000;
     static final String OLD = "installed";
     static final String NEW = "b".repeat(64);
     static final int TIMEOUT_SECONDS = 600;
@@ -30,10 +34,11 @@ final class SimulatedCloud implements UpgradeStore, UpgradeArchive, DeploymentIn
     private static final int MAX_ROUNDS = 10_000;
 
     final ManualClock clock = new ManualClock(1);
-    final ApplicationCheck applications = new ApplicationCheck(this, this, clock);
+    /** What the events tell. */
+    FailureHistory failures = epochMillis -> Set.of();
     final List<Machine> machines = List.of(new Machine("a"), new Machine("b"), new Machine("c"));
-    final CloudUpgrades orders =
-            new CloudUpgrades("a", Optional.of(machines.getFirst()), this, this, machines.getFirst(), applications);
+    final CloudUpgrades orders = new CloudUpgrades("a", Optional.of(machines.getFirst()), this, this, machines.getFirst(),
+            applicationsOf(machines.getFirst()));
     final List<String> restarts = new ArrayList<>();
     List<String> missingCopies = List.of();
     List<String> ofRoot = List.of();
@@ -44,6 +49,10 @@ final class SimulatedCloud implements UpgradeStore, UpgradeArchive, DeploymentIn
     /** Whether the old version is one that neither records nor checks applications. */
     boolean oldIgnoresApplications;
     private final UpgradeStore stored = new UpgradeStore.InRows(new MemoryRowStore());
+
+    private ApplicationCheck applicationsOf(Machine machine) {
+        return new ApplicationCheck(this, epochMillis -> failures.failingAt(epochMillis), Optional.of(machine), this, clock);
+    }
 
     void round() {
         clock.advanceMillis(2_000);
@@ -135,7 +144,7 @@ final class SimulatedCloud implements UpgradeStore, UpgradeArchive, DeploymentIn
         void boot() {
             running = selected;
             starts++;
-            agent = new RolloutAgent(name, this, SimulatedCloud.this, SimulatedCloud.this, this, applications, clock,
+            agent = new RolloutAgent(name, this, SimulatedCloud.this, SimulatedCloud.this, this, applicationsOf(this), clock,
                     Duration.ofSeconds(10));
         }
 
@@ -164,6 +173,11 @@ final class SimulatedCloud implements UpgradeStore, UpgradeArchive, DeploymentIn
         @Override
         public String incarnation() {
             return name + starts;
+        }
+
+        @Override
+        public OptionalLong stagedAtMillis(String sha256) {
+            return OptionalLong.of(STAGED_AT_MILLIS);
         }
 
         @Override

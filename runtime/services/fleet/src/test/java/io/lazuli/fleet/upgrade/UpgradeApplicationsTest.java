@@ -15,6 +15,7 @@ import io.lazuli.fleet.upgrade.Rollout.Phase;
 import io.lazuli.service.DeploymentInstances.Instance;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -179,6 +180,27 @@ class UpgradeApplicationsTest {
         cloud.neverUp = List.of("shop");
         upgrade();
         assertEquals(Phase.DONE, cloud.settle().phase());
+    }
+
+    @Test
+    void aFailureFromBeforeAVersionThatRecordsNothingHoldsNothingUp() {
+        cloud.oldIgnoresApplications = true;
+        cloud.failures = epochMillis -> epochMillis == SimulatedCloud.STAGED_AT_MILLIS ? Set.of("shop/web/0") : Set.of();
+        // Its first start with the new version is Ready for a moment.
+        cloud.instances = () -> List.of(new Instance("shop", 1, 1, "web", 0, "a",
+                cloud.restarts.size() == 1 ? "Ready" : "Failed", cloud.clock.epochMillis(), 0, false));
+        upgrade();
+        assertEquals(Phase.DONE, cloud.settle().phase());
+        finish(false);
+    }
+
+    @Test
+    void anEarlierFailureExcusesNoOtherRole() {
+        cloud.oldIgnoresApplications = true;
+        cloud.failures = epochMillis -> Set.of("shop/work/0");
+        shopFailsWithTheNewVersionOf(0);
+        upgrade();
+        assertStoppedAt(List.of(NEW, OLD, OLD));
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.lazuli.fabric.api.FabricService;
 import io.lazuli.host.unsaved.LossOutbox;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.service.Descriptor;
+import io.lazuli.service.FailureHistory;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.RowKind.Lifetime;
@@ -35,6 +36,7 @@ public final class NodeEvents implements Service {
             node.spawn(recorder.memberListener(), "departures");
             node.repeat(recorder.task());
         }
+        node.provide(FailureHistory.class, new EventFailureHistory(events));
         node.provide(LossOutbox.Sink.class, new LossEvents(events, node.formatLevel()));
         node.routes(routes -> new EventRoutes(events, projects).addTo(routes));
     }
