@@ -88,7 +88,7 @@ final class BackupRun {
         Checkpoint checkpoint =
                 context.tuning().retry().get(selection.isEmpty() ? source::checkpoint : source::checkpointOfAccounts);
         Renewal renewal = new Renewal(context.tuning().renewalPeriod(), checkpoint::renew);
-        try (renewal; Export export = new Export(context, checkpoint, sink, box, readBytes)) {
+        try (renewal; Export export = new Export(context, source, checkpoint, sink, box, readBytes)) {
             Checkpoint.Info info = context.tuning().retry().get(checkpoint::info);
             for (String account : selection) {
                 if (!info.accounts().contains(account)) {

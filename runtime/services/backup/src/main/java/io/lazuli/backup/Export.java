@@ -2,6 +2,7 @@ package io.lazuli.backup;
 
 import io.lazuli.api.backup.BackupException;
 import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.BackupSource;
 import io.lazuli.api.backup.Checkpoint;
 import io.lazuli.api.backup.Content;
 import io.lazuli.api.backup.Entry;
@@ -45,6 +46,7 @@ final class Export implements AutoCloseable {
     }
 
     private final RunContext context;
+    private final BackupSource source;
     private final Checkpoint checkpoint;
     private final PieceSink sink;
     private final Optional<SecretBox> box;
@@ -55,8 +57,10 @@ final class Export implements AutoCloseable {
     private final Map<ItemKind, List<String>> lists = new TreeMap<>();
     private final Map<String, String> gaps = new ConcurrentSkipListMap<>();
 
-    Export(RunContext context, Checkpoint checkpoint, PieceSink sink, Optional<SecretBox> box, LongAdder readBytes) {
+    Export(RunContext context, BackupSource source, Checkpoint checkpoint, PieceSink sink, Optional<SecretBox> box,
+            LongAdder readBytes) {
         this.context = context;
+        this.source = source;
         this.checkpoint = checkpoint;
         this.sink = sink;
         this.box = box;
@@ -111,7 +115,7 @@ final class Export implements AutoCloseable {
             try {
                 StoredItem stored = exportItem(item);
                 if (item.kind().equals(ItemKind.VOLUME)) {
-                    StaleVolumes.gapOf(item).ifPresent(cause -> gaps.put(StaleVolumes.GAP_PREFIX + item.name(), cause));
+                    StaleVolumes.gapOf(item, source).ifPresent(cause -> gaps.put(StaleVolumes.GAP_PREFIX + item.name(), cause));
                 }
                 return stored;
             } catch (BrokenItem e) {

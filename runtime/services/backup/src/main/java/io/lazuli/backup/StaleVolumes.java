@@ -1,6 +1,7 @@
 package io.lazuli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.backup.BackupSource;
 import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.backup.TransferJson;
@@ -23,10 +24,10 @@ final class StaleVolumes {
     private StaleVolumes() {}
 
     /** The cause and the time of the snapshot, for an item that a cloud has listed. Empty if it has all writes. */
-    static Optional<String> gapOf(Item volume) {
+    static Optional<String> gapOf(Item volume, BackupSource source) {
         JsonNode told = volume.properties().path(Item.STALE_CAUSE);
-        String cause = told.isTextual() ? told.asText()
-                : "the cloud runs an earlier version, which takes no snapshot for a backup; upgrade it";
+        String cause = told.isTextual() ? told.asText() : source.hasAllWrites(volume) ? ""
+                : "the cloud runs an earlier version, which takes no snapshot for a backup; upgrade it, or stop the deployment";
         return cause.isEmpty() ? Optional.empty() : Optional.of(cause + "; "
                 + snapshotTime(volume).map(time -> "its newest snapshot is of " + time).orElse("it has no snapshot"));
     }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.backup.BackupSource;
+import io.lazuli.api.backup.Checkpoint;
 import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.backup.TransferJson;
@@ -58,6 +60,25 @@ class StaleVolumesTest extends RepositoryFixture {
         setVolume(NAME, null);
         assertTrue(backup().generation().staleVolumes().get(NAME).contains("earlier version"));
         assertTrue(new RestoreOptions().into(empty()).volumes().get(NAME).contains("STALE"));
+    }
+
+    @Test
+    void theSourceCanVouchOnlyForVolumesOfWhichTheCloudTellsNothing() {
+        setVolume(NAME, null);
+        setVolume("web/web/1/data", "node-2 is away");
+        BackupSource vouching = new BackupSource() {
+            @Override
+            public Checkpoint checkpoint() {
+                return cloud.checkpoint();
+            }
+
+            @Override
+            public boolean hasAllWrites(Item volume) {
+                return true;
+            }
+        };
+
+        assertEquals(Set.of("web/web/1/data"), backup(vouching, destination).generation().staleVolumes().keySet());
     }
 
     @Test

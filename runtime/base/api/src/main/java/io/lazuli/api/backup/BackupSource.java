@@ -15,4 +15,12 @@ public interface BackupSource {
     default Checkpoint checkpointOfAccounts() {
         return checkpoint();
     }
+
+    /**
+     * Whether a volume of the latest checkpoint is known to have no unstored writes. It is asked only if the item has no
+     * {@link Item#STALE_CAUSE}. It may block for seconds, and is called from several threads.
+     */
+    default boolean hasAllWrites(Item volume) {
+        return false;
+    }
 }

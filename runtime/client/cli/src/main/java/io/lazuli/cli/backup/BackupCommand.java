@@ -2,12 +2,14 @@ package io.lazuli.cli.backup;
 
 import io.lazuli.api.backup.BackupApi;
 import io.lazuli.api.backup.BackupApi.Backup;
+import io.lazuli.api.volume.VolumeApi;
 import io.lazuli.backup.BackupRequest;
 import io.lazuli.backup.BackupResult;
 import io.lazuli.backup.GenerationList;
 import io.lazuli.backup.PruneResult;
 import io.lazuli.backup.Repository;
 import io.lazuli.backup.VerifyResult;
+import io.lazuli.backup.work.Ticker;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
@@ -58,7 +60,8 @@ public final class BackupCommand extends RepositoryCommand {
         }
         BackupRequest request = new BackupRequest(accounts, passphrase.read(options().environment()), rate.bytesPerSecond());
         BackupResult result = inRepository(place, repository -> {
-            BackupResult made = repository.backup(admin().transfers(), request, this::show);
+            BackupResult made = repository.backup(
+                    new UnusedVolumes(admin().transfers(), this::volumes, Ticker.system()), request, this::show);
             report(made.generation().summary("command", "", repository.place()));
             return made;
         });
@@ -82,6 +85,16 @@ public final class BackupCommand extends RepositoryCommand {
             throw new CliException(BackupTexts.gaps(result.generation()) + "; it holds all else");
         }
         return 0;
+    }
+
+    /** Without the list the backup goes on, and names the volumes as stale. */
+    private List<VolumeApi.Summary> volumes() {
+        try {
+            return adminOfCloud().call(VolumeApi.LIST, new VolumeApi.ListVolumes(null)).volumes();
+        } catch (AdminException | CliException e) {
+            console().note("lazuli: the cloud does not tell which volumes are unused: " + Console.plain(e.getMessage()));
+            return List.of();
+        }
     }
 
     /** The backup is made, so no failure here changes the result. Nodes of earlier versions record nothing. */
