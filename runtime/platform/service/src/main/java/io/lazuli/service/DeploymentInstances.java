@@ -35,7 +35,4 @@ public interface DeploymentInstances {
 
     /** Sorted by deployment, role and index. Jobs, staged versions and stopped deployments have none. */
     List<Instance> desired();
-
-    /** False if the history says that the deployment's current version has never come up. */
-    boolean hasComeUp(String deployment);
 }

@@ -2,7 +2,6 @@ package io.lazuli.fabric.service;
 
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
-import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.service.DeploymentInstances;
 import java.util.List;
@@ -27,11 +26,5 @@ record FabricInstances(FabricService fabric) implements DeploymentInstances {
                         info.key().role(), info.key().index(), info.node().orElse(""), info.phase().word(), info.sinceMillis(),
                         info.restartCount(), info.lacksRoom()))
                 .toList();
-    }
-
-    @Override
-    public boolean hasComeUp(String deployment) {
-        UpdateService.History history = Blocking.await(fabric.updates().history(deployment));
-        return history.versions().stream().noneMatch(entry -> entry.version() == history.current() && !entry.error().isEmpty());
     }
 }

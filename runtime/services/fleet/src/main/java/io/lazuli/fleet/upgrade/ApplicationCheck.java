@@ -53,9 +53,7 @@ record ApplicationCheck(
             ApplicationBaseline baseline = stored.recorded() ? stored : stored.presumed(now, upgrade.previous().keySet());
             Set<String> deployments = new HashSet<>();
             named = baseline.notReadyAgain(now, minReady).stream().sorted(Comparator.comparing(one -> !one.isFailed()))
-                    .filter(one -> deployments.add(one.deployment()))
-                    .filter(one -> stored.recorded() || instances.hasComeUp(one.deployment()))
-                    .limit(MAX_NAMED_DEPLOYMENTS).toList();
+                    .filter(one -> deployments.add(one.deployment())).limit(MAX_NAMED_DEPLOYMENTS).toList();
         } catch (RuntimeException e) {
             LOG.warn("the upgrade cannot read the state of the applications: {}", e.toString());
             return Optional.of(new Obstacle("the state of the applications is not known", false));

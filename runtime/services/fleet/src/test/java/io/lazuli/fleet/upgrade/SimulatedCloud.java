@@ -45,7 +45,6 @@ final class SimulatedCloud implements UpgradeStore, UpgradeArchive, DeploymentIn
     /** Whether the next write is applied, but its answer is lost. */
     boolean losesAnswer;
     Supplier<List<Instance>> instances = List::of;
-    List<String> neverUp = List.of();
     /** Whether the old version is one that neither records nor checks applications. */
     boolean oldIgnoresApplications;
     private final UpgradeStore stored = new UpgradeStore.InRows(new MemoryRowStore());
@@ -102,11 +101,6 @@ final class SimulatedCloud implements UpgradeStore, UpgradeArchive, DeploymentIn
     @Override
     public List<Instance> desired() {
         return instances.get();
-    }
-
-    @Override
-    public boolean hasComeUp(String deployment) {
-        return !neverUp.contains(deployment);
     }
 
     @Override

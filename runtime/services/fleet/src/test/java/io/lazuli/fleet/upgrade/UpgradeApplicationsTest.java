@@ -177,7 +177,7 @@ class UpgradeApplicationsTest {
         upgrade();
         assertStoppedAt(List.of(NEW, OLD, OLD));
 
-        cloud.neverUp = List.of("shop");
+        cloud.failures = epochMillis -> Set.of("shop/web/0");
         upgrade();
         assertEquals(Phase.DONE, cloud.settle().phase());
     }
