@@ -36,16 +36,20 @@ class FormerHolderTest {
             cloud.command("deploy", app.toString(), "--name", "wiki", "--volume", "data,size=5MiB");
             String former = holder(cloud);
             cloud.kill(former);
+            String admin = cloud.adminEndpoint(former.equals("node-1") ? "node-2" : "node-1");
+            Await.until("it is stopped", () -> cloud.run("stop", "wiki", "--no-wait").status() == 0);
             Await.until("it has failed over", () -> cloud.run("volume", "failover", "wiki", "--yes").status() == 0);
+            assertEquals(409, resume(admin, former, FormatLevel.ACCOUNTS));
+            cloud.command("start", "wiki");
             Await.until("another node holds it", () -> holder(cloud).startsWith("node-"));
 
             Output removed = cloud.command("node", "remove", former, "--fewer-copies");
 
             assertTrue(removed.error().contains("only copy of writes to the volume wiki/work/0/data"), removed.toString());
             assertFalse(removed.text().contains("holds nothing"), removed.toString());
-            assertEquals(409, resume(cloud, former, FormatLevel.ACCOUNTS));
-            assertNotEquals(409, resume(cloud, former, FormatLevel.ATTRIBUTES));
-            assertEquals(202, resume(cloud, holder(cloud), FormatLevel.ACCOUNTS));
+            assertEquals(409, resume(admin, former, FormatLevel.ACCOUNTS));
+            assertNotEquals(409, resume(admin, former, FormatLevel.ATTRIBUTES));
+            assertEquals(202, resume(admin, holder(cloud), FormatLevel.ACCOUNTS));
         }
     }
 
@@ -54,8 +58,8 @@ class FormerHolderTest {
     }
 
     /** Sends the request as a command line of that format level does, and returns the status. */
-    private static int resume(TestCloud cloud, String node, int level) throws IOException, InterruptedException {
-        URI uri = URI.create(cloud.adminEndpoint(holder(cloud)) + "/api/v1/nodes/" + node + "/resume");
+    private static int resume(String admin, String node, int level) throws IOException, InterruptedException {
+        URI uri = URI.create(admin + "/api/v1/nodes/" + node + "/resume");
         try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             return http.send(HttpRequest.newBuilder(uri).header(UpgradeApi.LEVEL_HEADER, Integer.toString(level))
                     .header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString("{}")).build(),

@@ -8,7 +8,8 @@ import java.util.stream.Stream;
  * Where a volume is. While no node holds it, its newest snapshot is all of it, and any node may claim it.
  *
  * @param node that holds it; empty if none does
- * @param token of the holder's directory. Each claim makes a new one, so it fences the holders before
+ * @param token of the holder's directory. Each claim makes a new one, so it fences the holders before. While no node holds
+ *     the volume it is empty, or names the node that has lost it without a last snapshot
  * @param lost why the holder's directory cannot be used; empty if it can
  * @param moveTarget empty unless it moves to a certain node. It stays until the next claim
  * @param directories the nodes that may have a directory of it: the holder, former holders and targets of moves
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
 public record VolumeHome(String node, String token, String lost, Move move, String moveTarget, Set<String> directories) {
 
     public static final VolumeHome NONE = new VolumeHome("", "", "", Move.NONE, "", Set.of());
+
+    private static final String ABANDONED_ON = "abandoned-on-";
 
     /** The names are stored. */
     public enum Move {
@@ -38,9 +41,28 @@ public record VolumeHome(String node, String token, String lost, Move move, Stri
         return new VolumeHome(holder, newToken, "", Move.NONE, "", directories).withDirectoryOn(holder);
     }
 
-    /** After the holder's last snapshot, or by a failover without one. */
+    /** After the holder's last snapshot. */
     public VolumeHome released() {
-        return new VolumeHome("", "", "", Move.NONE, moveTarget, directories);
+        return unheld(isHeld() ? "" : token);
+    }
+
+    /** Releases it without a last snapshot, as a failover does. */
+    public VolumeHome abandoned() {
+        return unheld(isHeld() ? ABANDONED_ON + node : token);
+    }
+
+    /** Whether that node has yet to store its directory. The next claim ends this, because it replaces the token. */
+    public boolean isAbandonedOn(String other) {
+        return token.equals(ABANDONED_ON + other);
+    }
+
+    /** After that node has found that the snapshots have all of its directory. */
+    public VolumeHome storedBy(String other) {
+        return isAbandonedOn(other) ? unheld("") : this;
+    }
+
+    private VolumeHome unheld(String otherToken) {
+        return new VolumeHome("", otherToken, "", Move.NONE, moveTarget, directories);
     }
 
     /** Changes nothing if that move is under way. @param target empty if no instance waits for the volume */

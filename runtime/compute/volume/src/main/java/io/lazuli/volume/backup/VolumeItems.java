@@ -90,7 +90,7 @@ final class VolumeItems {
     /** It keeps all its snapshots under another name. What its node has beyond them becomes a stranded snapshot. */
     static Volume setAside(Volume volume) {
         VolumeMount mount = volume.mount();
-        return volume.withHome(volume.home().released().staying()).withOrder(Optional.empty()).withUsage(Volume.Usage.NONE)
+        return volume.withHome(volume.home().abandoned().staying()).withOrder(Optional.empty()).withUsage(Volume.Usage.NONE)
                 .withMount(new VolumeMount(
                         REPLACED_PREFIX + volume.id().substring(0, REPLACED_ID_CHARS), mount.path(), mount.sizeBytes()));
     }

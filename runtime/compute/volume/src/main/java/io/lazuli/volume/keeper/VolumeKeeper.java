@@ -184,6 +184,11 @@ final class VolumeKeeper {
                 fetcher.salvage(volume);
             }
         }
+        for (Volume volume : records.having(DirectoryStatus.Kind.SPARE)) {
+            if (volume.home().isAbandonedOn(context.node()) && !users.isUsed(volume)) {
+                records.update(volume, now -> now.withHome(now.home().storedBy(context.node())));
+            }
+        }
     }
 
     private void claim() throws IOException {

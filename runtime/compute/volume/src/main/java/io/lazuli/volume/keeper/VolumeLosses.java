@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.lazuli.api.cluster.NodeApi.Loss;
 import io.lazuli.api.cluster.NodeDisk;
 import io.lazuli.fabric.volume.Volume;
+import io.lazuli.fabric.volume.VolumeHome;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,7 +21,7 @@ public record VolumeLosses(List<Volume> volumes, String node, boolean up) {
 
     private static final Logger LOG = LoggerFactory.getLogger(VolumeLosses.class);
 
-    /** @param disk without it, the answer has only volumes that another node holds by now */
+    /** @param disk without it, the answer has only volumes that have gone on without the node */
     public List<Loss> find(Optional<NodeDisk> disk) {
         Stream<Loss> held = disk.isEmpty() ? Stream.empty()
                 : living().filter(volume -> volume.home().node().equals(node)).map(this::held);
@@ -36,8 +37,9 @@ public record VolumeLosses(List<Volume> volumes, String node, boolean up) {
 
     /** A node that runs deletes its directory once another holds the volume. So one that is still listed has missed that. */
     private boolean mayBeStranded(Volume volume) {
-        return volume.home().isHeld() && !volume.home().node().equals(node) && !volume.home().moveTarget().equals(node)
-                && volume.home().directories().contains(node);
+        VolumeHome home = volume.home();
+        return home.isAbandonedOn(node) || (home.isHeld() && !home.node().equals(node) && !home.moveTarget().equals(node)
+                && home.directories().contains(node));
     }
 
     private Optional<Loss> judge(NodeDisk.VolumeDirectory directory) {

@@ -56,6 +56,26 @@ class VolumeLossesTest {
     }
 
     @Test
+    void theRecordsAloneTellOfAFailoverThatNoNodeHasClaimed() throws Exception {
+        first.assign(null);
+        first.crash();
+        cloud.changeHome(VolumeHome::abandoned);
+        assertLoss("stranded snapshot", false, find(false, Optional.empty()));
+        // A restore releases it once more.
+        cloud.changeHome(VolumeHome::released);
+        assertLoss("stranded snapshot", false, find(false, Optional.empty()));
+
+        cloud.storageWorks = false;
+        first.settle();
+        assertLoss("stranded snapshot", false, find(false, Optional.empty()));
+        cloud.storageWorks = true;
+        first.settle();
+
+        assertEquals("last", cloud.textOf(cloud.snapshots(Cause.STRANDED).getFirst()));
+        assertEquals(List.of(), find(false, Optional.empty()));
+    }
+
+    @Test
     void aDirectoryThatHasMovedIsNoLossUnlessItsMarkerOrItsSnapshotIsDamaged() throws Exception {
         cloud.changeHome(home -> home.movingTo(""));
         first.run(null);

@@ -114,6 +114,7 @@ class VolumeRequestsTest {
         List<Volume> after = UP.failOver(List.of(LOST, sibling, elsewhere), LOST, "node-1");
         assertEquals(List.of("", "", "node-2"), after.stream().map(volume -> volume.home().node()).toList());
         assertEquals(Optional.empty(), after.get(1).order());
+        assertEquals(List.of(true, true, false), after.stream().map(volume -> volume.home().isAbandonedOn("node-1")).toList());
         assertRefused("VolumeChanged", () -> AWAY.failOver(List.of(elsewhere), elsewhere, "node-1"));
         assertRefused("FailoverRefused", () -> UP.failOver(List.of(HELD.withUsage(FAILING)), HELD, "node-1"));
         VolumeContext later = new VolumeContext(DEPLOYMENT, Set.of("node-1"), VolumeContext.LASTING_PROBLEM_MILLIS);
