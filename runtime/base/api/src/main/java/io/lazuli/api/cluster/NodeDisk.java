@@ -3,6 +3,7 @@ package io.lazuli.api.cluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -18,6 +19,8 @@ public record NodeDisk(String directory, int formatLevel, List<DiskEntry> entrie
     public static final String MARKER = "marker.json";
     /** So many entries are listed of a directory other than {@link #VOLUMES}. */
     public static final int MAX_SAMPLED_ENTRIES = 100;
+
+    private static final String TAKEOVERS = "host/takeovers";
 
     /**
      * @param path relative to the data directory, with slashes
@@ -56,6 +59,12 @@ public record NodeDisk(String directory, int formatLevel, List<DiskEntry> entrie
     /** Whether a link leads to the volumes, so that the listing lacks them. */
     public boolean linksToVolumes() {
         return entries.stream().anyMatch(entry -> entry.path().equals(VOLUMES) && entry.kind().equals(DiskEntry.LINK));
+    }
+
+    /** The path on the machine of the files that wait for a new volume to take them over; empty if none do. */
+    public Optional<String> takeovers() {
+        return entries.stream().filter(entry -> entry.path().equals(TAKEOVERS) && hasFiles(entry)).findAny()
+                .map(entry -> directory + "/" + TAKEOVERS);
     }
 
     /** It leaves out those without files, and those that the node has begun to delete. */

@@ -12,16 +12,18 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Judges the volumes on a disk by their markers, where the cloud does not: it is of an earlier version, or not asked. Pure. */
 final class MarkerRules {
 
     private MarkerRules() {}
 
-    /** A sentence for each directory whose marker does not say that a snapshot has all of it. */
+    /** A sentence for each directory whose marker does not say that a snapshot has all of it, and for takeovers. */
     static List<String> unstored(NodeDisk disk) {
-        return disk.volumeDirectories().stream().filter(directory -> !isStored(directory, true)).map(MarkerRules::describe)
-                .toList();
+        return Stream.concat(
+                disk.volumeDirectories().stream().filter(directory -> !isStored(directory, true)).map(MarkerRules::describe),
+                describeTakeovers(disk).stream()).toList();
     }
 
     /**
@@ -43,7 +45,12 @@ final class MarkerRules {
                         .orElse(". The cloud does not list that volume."), up && volume.isPresent()));
             }
         }
+        describeTakeovers(disk).ifPresent(text -> losses.add(new Loss(text + ".", false)));
         return losses;
+    }
+
+    private static Optional<String> describeTakeovers(NodeDisk disk) {
+        return disk.takeovers().map(path -> path + " may have the only copy of files that wait for a new volume");
     }
 
     /** A marker that cannot be read, or has a state of a later version, proves nothing. */

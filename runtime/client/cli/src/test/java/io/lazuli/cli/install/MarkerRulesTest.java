@@ -47,6 +47,16 @@ class MarkerRulesTest {
     }
 
     @Test
+    void filesThatWaitForANewVolumeAreALoss() throws IOException {
+        Path takeovers = Files.createDirectories(data.resolve("host/takeovers"));
+        assertEquals(List.of(), pending(List.of(), true));
+        Files.createDirectories(takeovers.resolve("wiki.web.0/work"));
+
+        assertEquals(List.of(false), pending(List.of(), true));
+        assertTrue(MarkerRules.unstored(NodeDiskScan.of(data)).getFirst().startsWith(takeovers + " may have the only copy"));
+    }
+
+    @Test
     void aDiskOfALaterVersionIsRefused() throws IOException {
         assertEquals(List.of(), pending(List.of(), false));
         Files.writeString(data.resolve("format-level"), FormatLevel.UNDERSTOOD.highest() + 1 + "\n");

@@ -28,7 +28,10 @@ public record VolumeLosses(List<Volume> volumes, String node, boolean up) {
         Stream<Loss> left = disk.filter(listed -> !listed.linksToVolumes())
                 .map(listed -> listed.volumeDirectories().stream().flatMap(directory -> judge(directory).stream()))
                 .orElseGet(() -> living().filter(this::mayBeStranded).map(volume -> stranded(volume, "")));
-        return Stream.concat(held, left).toList();
+        Stream<Loss> waiting = disk.flatMap(NodeDisk::takeovers).stream().map(path -> new Loss(path + " may have the only copy of"
+                + " files that wait for a new volume. Let the update that adds the volume end, or move that directory elsewhere.",
+                false));
+        return Stream.of(held, left, waiting).flatMap(losses -> losses).toList();
     }
 
     private Stream<Volume> living() {

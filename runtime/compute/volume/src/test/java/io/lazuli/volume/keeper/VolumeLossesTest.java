@@ -99,6 +99,15 @@ class VolumeLossesTest {
         assertLoss("of a volume", false, find(true, disk(new DiskEntry("volumes", DiskEntry.UNREADABLE, ""))));
     }
 
+    @Test
+    void filesThatWaitForANewVolumeAreALoss() {
+        cloud.catalog.update(cloud.volume(), volume -> volume.withRetention(Volume.Retention.DELETED));
+
+        assertEquals(List.of(), find(true, disk(new DiskEntry("host/takeovers", DiskEntry.EMPTY_DIRECTORY, ""))));
+        assertLoss("/data/host/takeovers may have the only copy", false,
+                find(true, disk(new DiskEntry("host/takeovers", DiskEntry.DIRECTORY, ""))));
+    }
+
     private List<Loss> find(boolean up, Optional<NodeDisk> disk) {
         return new VolumeLosses(cloud.catalog.all(), "first", up).find(disk);
     }
