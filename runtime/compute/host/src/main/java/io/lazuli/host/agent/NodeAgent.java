@@ -362,7 +362,9 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         workload.suspend(true);
         timers.startSingleTimer(Timeout.SUSPENSION, suspend.duration());
         timers.startSingleTimer(Timeout.LAST_REQUESTS, LAST_REQUESTS_TIMEOUT);
-        answerWhenStopped(jobs.close(Optional.of(suspend.duration()), stopWaiter(suspend.replyTo())), spec -> true);
+        // Instances that start again after the suspension must not keep the waiter and its file for ever.
+        answerWhenStopped(
+                jobs.close(Optional.of(suspend.duration()), stopWaiter(suspend.replyTo())), spec -> workload.isSuspended());
     }
 
     private ActorRef<Done> stopWaiter(ActorRef<Done> replyTo) {

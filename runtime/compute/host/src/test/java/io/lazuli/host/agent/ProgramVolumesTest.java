@@ -11,6 +11,7 @@ import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.JobProtocol;
+import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Tenancy;
@@ -20,6 +21,7 @@ import io.lazuli.host.VolumeVersion;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.host.volume.InstanceVolumes.Obstacle;
 import io.lazuli.host.volume.VolumeWriter;
+import io.lazuli.kernel.files.StoppingFile;
 import io.lazuli.packing.Packer;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
@@ -241,6 +243,25 @@ class ProgramVolumesTest extends AgentFixture {
         answers.expectNoMessage(Duration.ZERO);
         volumes.flushed.complete(null);
         answers.receiveMessage(PATIENCE);
+    }
+
+    @Test
+    void aStopOfTheCloudThatIsGivenUpLeavesNoStoppingFile(@TempDir Path outside) throws Exception {
+        Path gate = outside.resolve("gate");
+        InstanceSpec slow =
+                script("trap 'until [ -e " + gate + " ]; do sleep 0.05; done; exit' TERM; echo up; while :; do sleep 0.05; done");
+        assign(1, slow);
+        awaitLog(KEY, log -> log.contains("up\n"));
+        volumes.flushed.complete(null);
+
+        agent.tell(new NodeAgentProtocol.Suspend(Duration.ofMillis(1), kit.<Done>createTestProbe().ref()));
+        await(() -> assertTrue(Files.exists(StoppingFile.in(directory))));
+        assign(1, slow, new InstanceSpec(InstanceKey.parse("wiki/quick/0"), 1, digest(), kind, "", Isolation.PROCESS, Map.of(),
+                NEVER_MILLIS, 32, script(":").options()));
+        await("wiki/quick/0", status -> status.state() == InstanceState.READY);
+        Files.createFile(gate);
+
+        await(() -> assertFalse(Files.exists(StoppingFile.in(directory))));
     }
 
     @Test
