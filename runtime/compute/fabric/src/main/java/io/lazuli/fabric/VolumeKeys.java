@@ -55,8 +55,7 @@ final class VolumeKeys {
 
     /** The flag that puts a volume at this path, for a shell. */
     static String flag(String role, String volume, String path) {
-        String argument = role + "." + volume + (path.matches("(?s).*[:=].*") ? ",path=" : "=") + path;
-        return "--volume " + (argument.matches("[\\w./=-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'");
+        return "--volume " + ShellWords.quote(role + "." + volume + (path.matches("(?s).*[:=].*") ? ",path=" : "=") + path);
     }
 
     static String exactSize(long bytes) {

@@ -34,10 +34,10 @@ public record ImageLock(Map<String, Entry> images) {
     public static final String KEY = "image-lock";
     public static final ImageLock NONE = new ImageLock(Map.of());
 
-    /** No registry can have this host. */
     /** The name under which a build makes the image of a folder's Dockerfile. */
     public static final String OF_FOLDER = "dockerfile";
 
+    /** No registry can have this host. */
     private static final String BUILT_PREFIX = "lazuli.invalid/";
     private static final Pattern DIGEST = Pattern.compile("sha256:[0-9a-f]{64}");
     private static final Pattern ARCHITECTURE = Pattern.compile("[a-z0-9][a-z0-9_/.-]{0,31}");

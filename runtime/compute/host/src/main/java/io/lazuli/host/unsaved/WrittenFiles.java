@@ -74,7 +74,6 @@ final class WrittenFiles {
         }
     }
 
-    /** Code in a sandbox cannot replace its top directories. Linux always has secure streams. */
     /** False on a system whose JDK lacks {@link SecureDirectoryStream}. A search finds nothing there. */
     static boolean canSearch(Path anyDirectory) {
         try (DirectoryStream<Path> stream = Files.newDirectoryStream(anyDirectory)) {
@@ -85,6 +84,7 @@ final class WrittenFiles {
         }
     }
 
+    /** Code in a sandbox cannot replace its top directories. Linux always has secure streams. */
     private void walkTop(Path top, String prefix) throws IOException {
         if (Files.isDirectory(top, LinkOption.NOFOLLOW_LINKS)) {
             try (DirectoryStream<Path> stream = Files.newDirectoryStream(top.resolve("."))) {
