@@ -10,10 +10,13 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.VolumeMount;
 import io.lazuli.host.packages.ImageVolumes;
 import io.lazuli.host.packages.PackageManifest;
+import io.lazuli.host.packages.VolumeConf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
 /**
@@ -49,13 +52,18 @@ record ImageVolumeChanges(List<RoleSpec> current, Overrides earlier, Map<String,
         }
     }
 
-    /** As {@link RoleValues#carriedOver}, with the pins. They outlast a reset, and a change can turn their volumes off. */
+    /**
+     * As {@link RoleValues#carriedOver}, with the pins. They outlast a reset, and a change can turn their volumes off.
+     *
+     * @throws FabricException if another volume would take the path of a pinned one
+     */
     Overrides carriedOver(Change change) {
         List<Mounted> pinned = mounted().filter(volume -> needsPin(volume, change)).toList();
         Overrides pins = pinned.stream().map(volume -> new Overrides(Map.of(volume.pathKey(), volume.path()), true))
                 .reduce(Overrides.NONE, Overrides::and);
         Overrides basis = without(earlier, mounted().filter(this::hasPin).map(Mounted::pathKey)).and(pins);
         Overrides carried = RoleValues.carriedOver(basis, next, VolumeKeys.withRoles(change, basis, next));
+        pinned.forEach(volume -> requireFreePath(volume, pins.and(carried)));
         // A new size comes with 'on', which would hide that the path is a pin.
         return without(change.reset() ? pins.and(carried) : carried, pinned.stream()
                 .filter(volume -> !givesPath(change, volume) && "on".equals(carried.values().get(volume.switchKey())))
@@ -101,6 +109,28 @@ record ImageVolumeChanges(List<RoleSpec> current, Overrides earlier, Map<String,
     private Stream<Mounted> mounted() {
         return current.stream().filter(role -> role.options().hasImage())
                 .flatMap(role -> role.ownVolumes().stream().map(mount -> new Mounted(role.name(), mount)));
+    }
+
+    private void requireFreePath(Mounted pinned, Overrides overrides) {
+        Map<String, String> paths = new TreeMap<>();
+        next.role(pinned.role()).orElseThrow().options().volumes().mounts().stream()
+                .filter(mount -> isNamedByPackage(pinned.role(), mount)).forEach(mount -> paths.put(mount.name(), mount.path()));
+        Map<String, String> keys = overrides.keys().getOrDefault(pinned.role(), Map.of());
+        keys.forEach((key, value) -> {
+            Matcher volume = VolumeConf.OF_VOLUME.matcher(key);
+            if (volume.matches() && VolumeConf.PATH.equals(volume.group("inner"))) {
+                paths.put(volume.group("name"), value);
+            }
+        });
+        paths.entrySet().removeIf(volume -> !volume.getValue().equals(pinned.path())
+                || VolumeConf.OFF.contains(keys.getOrDefault(VolumeKeys.switchKey(volume.getKey()), "")));
+        String name = pinned.mount().name();
+        if (paths.remove(name) != null && !paths.isEmpty()) {
+            throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "role '" + pinned.role() + "' has the data of "
+                    + pinned.path() + " in volume '" + name + "', and volume '" + paths.keySet().iterator().next()
+                    + "' would take its place. To keep the data, give that volume the name '" + name + "'. Otherwise use:"
+                    + "\n  --no-volume " + pinned.flagName() + "  # the role starts without them");
+        }
     }
 
     private boolean hasPin(Mounted volume) {

@@ -73,6 +73,22 @@ class ImageVolumeChangesTest {
     }
 
     @Test
+    void anotherVolumeAtTheKeptPathIsRefusedAndBothRemediesWork() throws InvalidPackageException {
+        String named = "image = a, volumes.mine.path = /db";
+        deploy("image = e");
+        for (FabricException refused : List.of(assertThrows(FabricException.class, () -> deploy(named)),
+                assertThrows(FabricException.class, () -> deploy("image = a", "mine=on", "mine.path=/db")))) {
+            assertTrue(refused.getMessage().contains("the name 'db'"), refused::getMessage);
+            assertTrue(refused.getMessage().contains("\n  --no-volume store.db "), refused::getMessage);
+        }
+        assertEquals("db=/db", deploy("image = a, volumes.db.path = /db"));
+
+        deploy("image = e");
+        assertEquals("mine=/db", deploy(named, "db=off"));
+        assertEquals("mine=/db", deploy(named, "db=off"));
+    }
+
+    @Test
     void aRoleThatIsNoImageAnyMoreLosesThePin() throws InvalidPackageException {
         deploy("image = e");
         deploy("image = a");
