@@ -1,5 +1,6 @@
 package io.lazuli.cli.deployment;
 
+import io.lazuli.kernel.config.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -9,15 +10,16 @@ import java.util.regex.Pattern;
 final class VolumeChoices {
 
     private static final Pattern CHOICE = Pattern.compile("(?m)^  (--(?:no-)?volume .*)(  # [a-z ]+)$");
-    private static final Pattern JOINED = Pattern.compile("(--(?:token|set|build-set)=)(.*)", Pattern.DOTALL);
-    private static final List<String> WITH_PRIVATE_VALUE = List.of("--token", "--set", "--build-set");
+    private static final Pattern JOINED = Pattern.compile("(--(?:token|set|build-set|key)=)(.*)", Pattern.DOTALL);
+    private static final List<String> WITH_PRIVATE_VALUE = List.of("--token", "--set", "--build-set", "--key");
     /** A shell refuses it, so nobody pastes it by mistake. */
     private static final String PLACEHOLDER = "<value>";
 
     private VolumeChoices() {}
 
     /**
-     * Returns the refusal with a command in the place of each flag. Tokens and the values of settings are left out.
+     * Returns the refusal with a command in the place of each flag. Tokens, the values of settings and words that look like
+     * secrets are left out.
      *
      * @param arguments of the command that was refused
      */
@@ -34,7 +36,13 @@ final class VolumeChoices {
             }
         }
         StringBuilder after = new StringBuilder();
-        arguments.subList(dashes, arguments.size()).forEach(word -> after.append(' ').append(quoted(word)));
+        for (int at = dashes; at < arguments.size(); at++) {
+            String word = arguments.get(at);
+            String option = at > dashes && arguments.get(at - 1).startsWith("-") ? arguments.get(at - 1) : "";
+            boolean secret = Secrets.isSecret(word.contains("=") ? word.substring(0, word.indexOf('=')) : "", word)
+                    || Secrets.isSecret(option, "");
+            after.append(' ').append(secret ? PLACEHOLDER : quoted(word));
+        }
         return CHOICE.matcher(refusal).replaceAll(choice ->
                 Matcher.quoteReplacement("  " + String.join(" ", before) + " " + choice.group(1) + after + choice.group(2)));
     }
@@ -43,7 +51,8 @@ final class VolumeChoices {
         if (option.startsWith("--token")) {
             return PLACEHOLDER;
         }
-        return value.contains("=") ? quoted(value.substring(0, value.indexOf('=') + 1)) + PLACEHOLDER : quoted(value);
+        boolean shown = !value.contains("=") || (option.startsWith("--key") && !Secrets.isSecret(value, value));
+        return shown ? quoted(value) : quoted(value.substring(0, value.indexOf('=') + 1)) + PLACEHOLDER;
     }
 
     private static String quoted(String word) {

@@ -52,4 +52,13 @@ class VolumeFlagsTest {
                   lazuli --token=<value> deploy 'my db.tar' --set PASSWORD=<value> --token <value> --no-volume a.b \
                 -- serve '$A'  # none""", VolumeChoices.asCommands("choose:\n  --no-volume a.b  # none", arguments));
     }
+
+    @Test
+    void theChoicesLeaveOutThePasswordsOfTheImagesCommand() {
+        List<String> arguments = List.of("deploy", "--key", "db.command=[serve, --requirepass, p0]", "--key=db.health=/up",
+                "--", "serve", "--requirepass", "p1", "--port", "80", "--masterpass=p2", "redis://me:p3@db");
+        assertEquals("""
+                  lazuli deploy --key db.command=<value> --key=db.health=/up --no-volume a.b -- serve --requirepass <value> \
+                --port 80 <value> <value>  # none""", VolumeChoices.asCommands("  --no-volume a.b  # none", arguments));
+    }
 }
