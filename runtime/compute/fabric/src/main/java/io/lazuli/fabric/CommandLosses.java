@@ -34,9 +34,8 @@ record CommandLosses(FabricActors actors, VersionSwitches switches, int maxInsta
             return CompletableFuture.completedStage(ConfigApi.Losses.NONE);
         }
         return requestOf(state, command).thenApply(request -> after(state, request)).thenCompose(next ->
-                search(ReplacedPrograms.between(state, next), quick).thenApply(found -> new ConfigApi.Losses(
-                        LossAdvice.of(found.findings(), next.roles()), found.partial(),
-                        writers(found, key -> key.role() + "/" + key.index()))));
+                search(ReplacedPrograms.between(state, next), quick).thenApply(found -> found.asLosses(
+                        LossAdvice.of(found.findings(), next.roles()), writers(found, key -> key.role() + "/" + key.index()))));
     }
 
     /** Of the instances that a drain would move. Roles and instances are named with their deployment. */
@@ -55,12 +54,12 @@ record CommandLosses(FabricActors actors, VersionSwitches switches, int maxInsta
     private CompletionStage<ConfigApi.Losses> ofInstances(List<DeploymentState> states, Set<InstanceKey> keys, boolean quick) {
         List<UnsavedSearch.Replaced> copies =
                 states.stream().flatMap(state -> allPrograms(state).stream()).filter(copy -> keys.contains(copy.key())).toList();
-        return search(copies, quick).thenApply(found -> new ConfigApi.Losses(
+        return search(copies, quick).thenApply(found -> found.asLosses(
                 states.stream().sorted(Comparator.comparing(DeploymentState::name)).flatMap(state -> LossAdvice
                         .of(found.findings().stream().filter(one -> one.key().deployment().equals(state.name())).toList(),
                                 state.roles()).stream()
                         .map(loss -> new ConfigApi.Loss(state.name() + "/" + loss.role(), loss.path(), loss.remedy()))).toList(),
-                found.partial(), writers(found, InstanceKey::toString)));
+                writers(found, InstanceKey::toString)));
     }
 
     private static List<UnsavedSearch.Replaced> allPrograms(DeploymentState state) {

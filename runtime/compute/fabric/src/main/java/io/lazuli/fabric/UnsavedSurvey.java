@@ -25,26 +25,30 @@ record UnsavedSurvey(ActorSystem<?> system, FormatLevel level) {
     /** For a command that only warns, and must not be held up. Most searches take a small part of it. */
     static final Duration QUICK_TIMEOUT = Duration.ofMillis(1_500);
 
-    /** @param partial whether a program may have files that are not among the findings */
-    record Result(List<UnsavedSearch.Finding> findings, boolean partial) {}
+    /** The flags are those of {@link ConfigApi.Losses}. */
+    record Result(List<UnsavedSearch.Finding> findings, boolean partial, boolean unsupported) {
+
+        ConfigApi.Losses asLosses(List<ConfigApi.Loss> losses, List<String> instances) {
+            return new ConfigApi.Losses(losses, partial, instances, unsupported ? true : null);
+        }
+    }
 
     /** @param next the roles after the update */
     CompletionStage<ConfigApi.Losses> of(List<UnsavedSearch.Replaced> copies, List<RoleSpec> next) {
-        return search(copies, TIMEOUT)
-                .thenApply(result -> new ConfigApi.Losses(LossAdvice.of(result.findings(), next), result.partial()));
+        return search(copies, TIMEOUT).thenApply(result -> result.asLosses(LossAdvice.of(result.findings(), next), List.of()));
     }
 
     /** It ends as soon as each copy has its finding, so a silent node delays only the checks of what may run there. */
     CompletionStage<Result> search(List<UnsavedSearch.Replaced> copies, Duration timeout) {
         if (copies.isEmpty() || !level.hasReached(FormatLevel.VOLUMES)) {
-            return CompletableFuture.completedStage(new Result(List.of(), !copies.isEmpty()));
+            return CompletableFuture.completedStage(new Result(List.of(), false, !copies.isEmpty()));
         }
         return Asking.<Receptionist.Command, Receptionist.Listing>ask(
                 system.receptionist(), replyTo -> Receptionist.find(UnsavedSearch.SERVICE_KEY, replyTo), timeout, system)
                 .thenCompose(listing -> ask(listing, copies, timeout));
     }
 
-    private CompletionStage<Result> ask(Receptionist.Listing listing, List<UnsavedSearch.Replaced> copies, Duration timeout) {
+    CompletionStage<Result> ask(Receptionist.Listing listing, List<UnsavedSearch.Replaced> copies, Duration timeout) {
         Set<ActorRef<UnsavedSearch.Request>> reachable = listing.getServiceInstances(UnsavedSearch.SERVICE_KEY);
         boolean allReachable = reachable.size() == listing.getAllServiceInstances(UnsavedSearch.SERVICE_KEY).size();
         Queue<UnsavedSearch.Finding> findings = new ConcurrentLinkedQueue<>();
@@ -59,7 +63,8 @@ record UnsavedSurvey(ActorSystem<?> system, FormatLevel level) {
                         }))
                 .toArray(CompletableFuture<?>[]::new)).handle((done, silence) -> silence == null && allReachable);
         return allFound.applyToEither(allHeard, heard -> new Result(
-                List.copyOf(findings), !heard || findings.stream().anyMatch(finding -> !finding.complete())));
+                List.copyOf(findings), !heard || findings.stream().anyMatch(finding -> !finding.complete()),
+                findings.stream().anyMatch(UnsavedSearch.Finding::unsupported)));
     }
 
     /** The findings of the nodes that answer in time. */

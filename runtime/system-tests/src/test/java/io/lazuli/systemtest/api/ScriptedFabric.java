@@ -147,7 +147,7 @@ record ScriptedFabric(Script script) {
         replies.put("losses", new ConfigApi.Losses(List.of(new ConfigApi.Loss("web", "data/", "--volume data keeps it")), false));
         replies.put("commandLosses",
                 new ConfigApi.Losses(List.of(new ConfigApi.Loss("web", "data/", "--volume data keeps it")), false,
-                        List.of("web/1")));
+                        List.of("web/1"), null));
         replies.put("nodeLosses", new ConfigApi.Losses(List.of(), true));
         replies.put("followRule", accepted);
         replies.put("config", (Reply) given -> !given[0].equals("scaled") ? config

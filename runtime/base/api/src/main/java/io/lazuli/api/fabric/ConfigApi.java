@@ -168,8 +168,10 @@ public final class ConfigApi {
      * @param partial whether a node has not answered, or has searched only a part of the files
      * @param instances that have written the files, each as {@code role/index}; absent for an update, and if there are none.
      *     For a node, these and the roles begin with {@code deployment/}
+     * @param unsupported true if a node or the cloud's format level cannot search at all; otherwise absent
      */
-    public record Losses(List<Loss> losses, boolean partial, @Omittable List<String> instances) {
+    public record Losses(
+            List<Loss> losses, boolean partial, @Omittable List<String> instances, @Omittable Boolean unsupported) {
 
         public static final Losses NONE = new Losses(List.of(), false);
 
@@ -178,7 +180,7 @@ public final class ConfigApi {
         }
 
         public Losses(List<Loss> losses, boolean partial) {
-            this(losses, partial, null);
+            this(losses, partial, null, null);
         }
     }
 

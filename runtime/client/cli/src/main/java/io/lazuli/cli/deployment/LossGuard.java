@@ -115,6 +115,10 @@ public final class LossGuard {
                     + (found.partial() ? "Not all files could be checked. " : "") + advice + "To delete the files, leave out "
                     + FLAG + ".");
         }
+        if (failsOnLoss && Boolean.TRUE.equals(found.unsupported())) {
+            throw new CliException("nothing was changed, because the cloud cannot check these programs for lost files: that "
+                    + "needs nodes that run Linux and support volumes; leave out " + FLAG);
+        }
         if (failsOnLoss && found.partial()) {
             throw new CliException("nothing was changed, because " + UNCHECKED + ": a node has not answered, or has too many "
                     + "files; try again when 'lazuli status' shows all nodes up, or leave out " + FLAG);

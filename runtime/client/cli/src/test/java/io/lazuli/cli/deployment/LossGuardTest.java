@@ -2,6 +2,7 @@ package io.lazuli.cli.deployment;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
@@ -39,6 +40,18 @@ class LossGuardTest {
         assertTrue(printed.toString(UTF_8).contains("warning: not all files"), printed::toString);
         assertEquals(0, run(command, 404, error("NotFound")), printed::toString);
         assertEquals(0, run(command + " --fail-on-loss", 200, "{\"losses\":[],\"partial\":false}"), printed::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restart shop", "set shop a=b"})
+    void aCloudThatCanNeverSearchWarnsNobodyButIsRefusedWithTheFlag(String command) throws IOException {
+        String unsupported = "{\"losses\":[],\"partial\":false,\"unsupported\":true}";
+        assertEquals(1, run(command + " --fail-on-loss", 200, unsupported), printed::toString);
+        assertTrue(printed.toString(UTF_8).contains("Linux"), printed::toString);
+        assertEquals(List.of(), changes);
+
+        assertEquals(0, run(command, 200, unsupported), printed::toString);
+        assertFalse(printed.toString(UTF_8).contains("files"), printed::toString);
     }
 
     private static String error(String code) {

@@ -160,7 +160,8 @@ public final class UnsavedFiles implements WriteWatch {
                 .ifPresent(running -> here.put(running, copy.nextVolumes())));
         if (here.isEmpty() || !searchable || !requests.tryAcquire()) {
             answer.accept(here.keySet().stream()
-                    .map(one -> new UnsavedSearch.Finding(one.run().key(), List.of(), false)).toList());
+                    .map(one -> new UnsavedSearch.Finding(one.run().key(), List.of(), !searchable, List.of(), !searchable))
+                    .toList());
             return;
         }
         inThread(() -> {
@@ -182,7 +183,8 @@ public final class UnsavedFiles implements WriteWatch {
                 run, added.stream().filter(mount -> !old.contains(mount.name())).map(VolumeMount::path).toList(), overdue);
         return new UnsavedSearch.Finding(run.key(), found.paths().stream()
                 .map(place -> new UnsavedPath(one.mask().apply(place.path()), place.kind())).toList(),
-                found.complete() && known.isPresent(), FilesAtVolumes.of(run, added.stream().map(VolumeMount::path).toList()));
+                found.complete() && known.isPresent(),
+                FilesAtVolumes.of(run, added.stream().map(VolumeMount::path).toList()), false);
     }
 
     private Optional<Set<String>> oldVolumesOf(Active one) {

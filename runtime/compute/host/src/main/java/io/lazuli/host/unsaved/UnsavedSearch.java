@@ -25,12 +25,14 @@ public final class UnsavedSearch {
     /**
      * @param complete false if a limit or an error has hidden a part of its files
      * @param filesAtVolumes the paths of its successor's new volumes at which it has written a file
+     * @param unsupported whether its node can never search. Such a finding is empty and complete, so that nobody is warned
      */
-    public record Finding(InstanceKey key, List<UnsavedPath> paths, boolean complete, List<String> filesAtVolumes)
+    public record Finding(
+            InstanceKey key, List<UnsavedPath> paths, boolean complete, List<String> filesAtVolumes, boolean unsupported)
             implements WireMessage {
 
         public Finding(InstanceKey key, List<UnsavedPath> paths, boolean complete) {
-            this(key, paths, complete, List.of());
+            this(key, paths, complete, List.of(), false);
         }
     }
 
