@@ -6,6 +6,7 @@ import io.lazuli.fabric.api.UpdateService.Change;
 import io.lazuli.fabric.deployment.BuildLedger;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,9 +31,7 @@ final class IneffectiveSettings {
 
     /** The variables of builds that a change without a new package sets or unsets. */
     static List<String> ofBuilds(DeploymentState state, Change change) {
-        BuildOptions builds = BuildLedger.of(state).options();
-        boolean built = builds.build() || state.versions().originOf(state.versions().number(), state.packageDigest()).exists();
-        return built ? ofBuilds(state.name(), builds, change) : List.of();
+        return ofBuilds(state.name(), optionsIfBuilt(state), change);
     }
 
     static List<String> ofBuilds(String deployment, BuildOptions builds, Change change) {
@@ -46,6 +45,25 @@ final class IneffectiveSettings {
                         : "builds get a value of their own for " + name + ", which stays as it is. To use the roles' value, it"
                                 + " needs a new build; run this in the application's folder:\n  " + deploy + " --build-set "
                                 + ShellWords.quote(name)).toList();
+    }
+
+    /** The names of the secrets whose new values reach the package only by a build. */
+    static Set<String> secretsOfBuilds(DeploymentState state) {
+        BuildOptions builds = optionsIfBuilt(state);
+        Set<String> names = new HashSet<>(builds.secretNames());
+        state.current().overrides().secrets().values().forEach(ofRole -> ofRole.forEach((key, secret) -> {
+            if (BuildOptions.Variable.OF_ROLES.equals(builds.variables().get(key))) {
+                names.add(secret.name());
+            }
+        }));
+        return names;
+    }
+
+    private static BuildOptions optionsIfBuilt(DeploymentState state) {
+        BuildOptions builds = BuildLedger.of(state).options();
+        return builds.build() || (!builds.variables().isEmpty()
+                && state.versions().originOf(state.versions().number(), state.packageDigest()).exists())
+                ? builds : BuildOptions.NONE;
     }
 
     /** The names of the settings among keys of {@link Overrides}, in order. */

@@ -34,7 +34,8 @@ final class SecretPins {
                 state.versions().history().stream().filter(HistoryEntry::wasLive).map(HistoryEntry::overrides)));
         Stream<SecretRef> ofBuilds =
                 BuildLedger.of(state).options().secretNames().stream().map(name -> new SecretRef(name, Overrides.UNPINNED));
-        return new SecretUse(state.name(), running, Stream.concat(kept.stream(), ofBuilds).collect(Collectors.toSet()));
+        return new SecretUse(state.name(), running, Stream.concat(kept.stream(), ofBuilds).collect(Collectors.toSet()),
+                IneffectiveSettings.secretsOfBuilds(state));
     }
 
     private static Set<SecretRef> refs(Stream<Overrides> versions) {

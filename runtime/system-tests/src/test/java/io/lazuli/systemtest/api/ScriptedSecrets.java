@@ -20,7 +20,8 @@ final class ScriptedSecrets {
                 new SecretApi.Roll("shop", "updating", 7, ""));
         return new SecretRoutes(script.fake(SecretOperations.class, Map.<String, Object>of(
                 "list", (Script.Reply) given -> new SecretApi.Secrets((String) given[0], List.of(db)),
-                "set", (Script.Reply) given -> new SecretApi.Stored((String) given[0], (String) given[1], 3, true, true, rolls),
+                "set", (Script.Reply) given ->
+                        new SecretApi.Stored((String) given[0], (String) given[1], 3, true, true, rolls, null),
                 "reveal", (Script.Reply) given -> new SecretApi.Revealed((String) given[1], 2, "hunter2"))), Runnable::run);
     }
 }

@@ -136,6 +136,21 @@ class UpdateWarningsTest {
         assertHas("the new service.conf replaces the package.json", refused.error());
     }
 
+    @Test
+    void aNewValueOfASecretThatBuildsGetAsksForABuild(@TempDir Path values) throws IOException {
+        Files.writeString(app.resolve("Procfile"), "idle: sleep 3600\n");
+        String file = "--file=" + Files.writeString(values.resolve("value"), "one");
+        List<String> secrets = List.of("of-both", "of-builds", "of-roles");
+        secrets.forEach(name -> cloud.command("secret", "set", name, file));
+        deploy("baked", "--build-command=true", "--secret=A=of-both", "--build-set=A", "--build-secret=B=of-builds",
+                "--secret=C=of-roles");
+
+        Files.writeString(values.resolve("value"), "two");
+        assertEquals(List.of("of-both", "of-builds"), secrets.stream().filter(name -> cloud
+                .command("secret", "set", name, file, "--no-wait").error().contains("\n  lazuli deploy . --name baked\n"))
+                .toList());
+    }
+
     private Output deploy(String name, String... options) {
         return cloud.command(Stream.concat(Stream.of("deploy", app.toString(), "--name=" + name, AT_ONCE), Stream.of(options))
                 .toArray(String[]::new));

@@ -6,6 +6,7 @@ import io.lazuli.api.Endpoint;
 import io.lazuli.api.InBody;
 import io.lazuli.api.InPath;
 import io.lazuli.api.InQuery;
+import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
 import io.lazuli.api.Reveals;
@@ -104,8 +105,10 @@ public final class SecretApi {
     /**
      * @param changed false if the newest version had this value already
      * @param encrypted false in a cloud without a master key
+     * @param needBuild the deployments whose builds get the secret, and whose packages may have its old value; absent if none
      */
-    public record Stored(String project, String name, int version, boolean changed, boolean encrypted, List<Roll> rolls) {}
+    public record Stored(String project, String name, int version, boolean changed, boolean encrypted, List<Roll> rolls,
+            @Omittable List<String> needBuild) {}
 
     /**
      * What becomes of a deployment that uses an earlier version.

@@ -88,6 +88,11 @@ public final class SecretCommand {
                 console().note("lazuli: warning: the value is stored in clear, because the cloud has no master key; "
                         + "see 'lazuli key --help'");
             }
+            if (stored.needBuild() != null) {
+                stored.needBuild().forEach(deployment -> console().note("lazuli: warning: the builds of " + deployment + " get "
+                        + name + " too, and what was built keeps the old value. It needs a new build; run this in the "
+                        + "application's folder:\n  lazuli deploy . --name " + deployment));
+            }
             follow(admin, stored.rolls());
             return 0;
         }

@@ -147,8 +147,9 @@ public interface UpdateService {
     /**
      * @param running of the current version, of the update under way, and of the staged version
      * @param kept those, and the ones that a rollback may return to. Those of builds are {@link Overrides#UNPINNED}
+     * @param builtWith the names of the secrets that its builds get, if the cloud builds it
      */
-    record SecretUse(String deployment, Set<SecretRef> running, Set<SecretRef> kept) {
+    record SecretUse(String deployment, Set<SecretRef> running, Set<SecretRef> kept, Set<String> builtWith) {
 
         /** Whether its roles or its builds use the secret. */
         public boolean needs(String secret) {

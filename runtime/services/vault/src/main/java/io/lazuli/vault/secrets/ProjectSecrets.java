@@ -57,7 +57,10 @@ record ProjectSecrets(SecretWriter writer, SecretUsers users, Predicate<String> 
                         rolls.add(new SecretApi.Roll(deployment, ApiJson.word(roll.state()), roll.version(), roll.reason()));
                     }
                 });
-        return new SecretApi.Stored(project, name, version, written.changed(), written.version().sealed(), rolls);
+        List<String> needBuild = uses.stream().filter(use -> written.changed() && use.builtWith().contains(name))
+                .map(SecretUse::deployment).toList();
+        return new SecretApi.Stored(project, name, version, written.changed(), written.version().sealed(), rolls,
+                needBuild.isEmpty() ? null : needBuild);
     }
 
     @Override

@@ -116,12 +116,13 @@ async function setSecret(given, known) {
     },
   });
   if (!stored) return;
-  const { name, version, changed, rolls } = stored;
+  const { name, version, changed, rolls, needBuild = [] } = stored;
   const updating = rolls.filter(({ state }) => state === 'updating').map(({ deployment }) => deployment);
   toast((changed ? `Stored version ${version} of ${name}.` : `${name} has this value already.`)
     + (updating.length > 0 ? ` Updating ${updating.join(', ')}.` : ''));
   await showWarnings('Not all deployments have it yet',
-    rolls.filter(({ state }) => state !== 'updating').map(({ deployment, reason }) => `${deployment}: ${reason}`));
+    rolls.filter(({ state }) => state !== 'updating').map(({ deployment, reason }) => `${deployment}: ${reason}`)
+      .concat(needBuild.map(deployment => `${deployment}: its builds get the secret too, so it needs a new build`)));
 }
 
 const deleteSecret = (project, name) => confirmDestroy({
