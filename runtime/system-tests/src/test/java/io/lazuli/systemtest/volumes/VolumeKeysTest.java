@@ -130,6 +130,8 @@ class VolumeKeysTest {
         assertEquals(0, cloud.run("exec", "site/worker/0", "--", "sh", "-c", "cd storage && ls absolute packed relative released")
                 .status());
         refused("--volume worker.app-storage=storage", "deploy " + site + " --name unboxed --volume /app/storage");
+        String warnings = run("project set dokku --no-sandbox").error();
+        assertTrue(warnings.contains("no volume of site is shown below /app"), warnings);
     }
 
     @Test

@@ -97,6 +97,13 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
         }
     }
 
+    /** For deployments that lose their sandbox. A volume that was given as {@code /app/storage} is stored as {@code storage}. */
+    static List<String> warningsOfAppPaths(Stream<Holding> holdings) {
+        List<String> names = holdings.filter(holding -> !holding.volumes().isEmpty()).map(Holding::name).sorted().toList();
+        return names.isEmpty() ? List.of() : List.of("without a sandbox, no volume of " + some(names) + " is shown below /app,"
+                + " except in an image; a program that writes to a path such as /app/storage must use the relative path");
+    }
+
     /** @throws FabricException if a deployment of the project cannot run on the shared network */
     void requireNoNeedOfNetwork(String project) {
         List<String> needing = holdingsOf(project).filter(Holding::needsNetwork).map(Holding::name).sorted().toList();

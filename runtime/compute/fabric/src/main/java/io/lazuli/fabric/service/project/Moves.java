@@ -54,6 +54,7 @@ record Moves(CloudProjects projects, Supplier<List<Departure>> departures) {
                 + "'; their blobs, queues and tables stay in the account of project '" + from + "'"));
         if (!to.sandbox() && deployed.filter(holding -> holding.tenancy().sandbox()).isPresent()) {
             warnings.add("project '" + to.name() + "' has no sandbox");
+            warnings.addAll(Inventory.warningsOfAppPaths(deployed.stream()));
         }
         if (!to.network() && deployed.filter(holding -> holding.tenancy().network()).isPresent()) {
             warnings.add("project '" + to.name() + "' shares the network of the nodes");

@@ -167,19 +167,22 @@ record ProjectChanges(
         long begunNanos = projects.stored().clock().nanos();
         boolean getsSandbox = after.sandbox() && !before.sandbox();
         requireLevel(after.quotas());
+        List<String> ofVolumes = new ArrayList<>();
         if (before.sandbox() && !after.sandbox()) {
             inventory.requireNoNeedOfSandbox(name);
+            ofVolumes.addAll(Inventory.warningsOfAppPaths(inventory.holdingsOf(name)));
         }
         if (getsSandbox) {
             inventory.requireSandboxable(name);
         }
         if (before.network() && !after.network()) {
             inventory.requireNoNeedOfNetwork(name);
-            return CompletableFuture.completedStage(List.of("project '" + name + "' now shares the network of the nodes"
-                    + (after.sandbox() ? "" : ", because its own needs the sandbox") + "; no network rule holds for its code"));
+            return CompletableFuture.completedStage(both(ofVolumes, List.of(
+                    "project '" + name + "' now shares the network of the nodes"
+                    + (after.sandbox() ? "" : ", because its own needs the sandbox") + "; no network rule holds for its code")));
         }
         return checkNodes(getsSandbox, "").thenCompose(warnings -> examine(after.network() && !before.network(), begunNanos)
-                .thenApply(verdict -> both(warnings, verdict.required(name).warnings())));
+                .thenApply(verdict -> both(both(ofVolumes, warnings), verdict.required(name).warnings())));
     }
 
     /** A node of an earlier version would drop the quota when it stores the projects. */
