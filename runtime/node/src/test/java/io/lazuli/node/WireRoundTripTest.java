@@ -132,7 +132,7 @@ class WireRoundTripTest {
                 20, "io.lazuli.storage.workflow."));
         ranges.putAll(Map.of(21, "io.lazuli.host.", 22, "io.lazuli.fabric.", 23, "io.lazuli.(database|api.backup|api.database).",
                 24, "io.lazuli.database.", 25, "io.lazuli.builder.", 26, "io.lazuli.(shell|host.session).",
-                27, "io.lazuli.host.", 28, "io.lazuli.fabric."));
+                27, "io.lazuli.host.", 28, "io.lazuli.fabric.", 29, "io.lazuli.volume."));
         WireRegistry.load(WireRoundTripTest.class.getClassLoader()).types().headMap(TestWireCatalog.FIRST_NUMBER).forEach((number, type) ->
                 assertTrue(type.getName().matches(ranges.get(number / 100) + ".*") || type.getName().matches(withoutCatalog),
                         number + " " + type.getName()));

@@ -146,7 +146,8 @@ class CommandLineTest {
                 .answers("GET /deployments/wc", 200, "{\"roles\":[{\"instances\":2,\"ready\":2}]}")
                 .answers("GET /instances?deployment=wc", 200, TWO_READY);
         assertEquals(0, lazuli("scale", "wc", "counter=2", "other=0"));
-        assertEquals("POST /deployments/wc/scale {\"counter\":2,\"other\":0}", admin.requests().getFirst());
+        assertEquals(List.of("POST /deployments/wc/commands/scale/losses?count=counter%3D2&count=other%3D0&quick=true {}",
+                "POST /deployments/wc/scale {\"counter\":2,\"other\":0}"), admin.requests().subList(0, 2));
     }
 
     @Test

@@ -30,7 +30,8 @@ public final class NodeApi {
             "/stopping", Permission.OPERATE, Stopping.class, Empty.class,
             "Announces that nodes stop; if no compute node is left then, instances stop instead of moving");
 
-    private static final int MAX_DISK_BYTES = 8 << 20;
+    /** The largest listing of a node's disk that a request may have. */
+    public static final int MAX_DISK_BYTES = 8 << 20;
 
     private NodeApi() {}
 

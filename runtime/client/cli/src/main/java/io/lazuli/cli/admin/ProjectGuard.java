@@ -27,6 +27,7 @@ final class ProjectGuard {
 
     /** @param uri the path and the query of a request */
     void check(String method, String uri) {
+        boolean removes = method.equals("DELETE") || uri.contains("/commands/rm/");
         for (Matcher named = NAMED.matcher(uri); named.find(); ) {
             String kind = named.group(1);
             String name = named.group(2);
@@ -36,7 +37,7 @@ final class ProjectGuard {
                     case "account" -> project.accounts().contains(name);
                     case "database" -> project.databases().contains(name);
                     default -> project.deployments().contains(name)
-                            || (method.equals("DELETE") && project.removedDeployments().contains(name));
+                            || (removes && project.removedDeployments().contains(name));
                 };
                 if (has && !project.name().equals(wanted)) {
                     throw new AdminException(HttpURLConnection.HTTP_CONFLICT, "OtherProject",

@@ -98,8 +98,13 @@ final class ExtendedAttributes {
     }
 
     boolean hasImageIds() throws SnapshotDamagedException {
+        if (isEmpty()) {
+            return false;
+        }
         Decoder in = new Decoder(bytes);
-        return !isEmpty() && (Acl.decode(in).hasImageIds() || Acl.decode(in).hasImageIds());
+        Acl accessAcl = Acl.decode(in);
+        Acl defaultAcl = Acl.decode(in);
+        return accessAcl.hasImageIds() || defaultAcl.hasImageIds();
     }
 
     boolean hasDefaultAcl() throws SnapshotDamagedException {

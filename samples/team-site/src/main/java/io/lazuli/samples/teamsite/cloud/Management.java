@@ -53,7 +53,7 @@ public final class Management {
 
     record Grants(List<Grant> grants) {}
 
-    record Outcome(boolean sent) {}
+    record InvitationOutcome(boolean sent) {}
 
     /** The API has not answered, or has refused. */
     public static final class Failure extends RuntimeException {
@@ -106,7 +106,7 @@ public final class Management {
     /** Whether the cloud has sent the invitation that this site has proposed with this path as its landing. */
     public boolean hasInvited(String mail, String landing) {
         String query = "?mail=" + encoded(mail) + "&landing=" + encoded(landing);
-        return Json.read(call("GET", "/proposed-invitation" + query, ""), Outcome.class).sent();
+        return Json.read(call("GET", "/proposed-invitation" + query, ""), InvitationOutcome.class).sent();
     }
 
     /** Whether this deployment has given it. */
