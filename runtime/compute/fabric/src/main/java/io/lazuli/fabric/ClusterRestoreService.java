@@ -67,6 +67,8 @@ record ClusterRestoreService(FabricActors actors, FabricSettings settings, Packa
                 .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature()).thenApply(level -> checked))
                 .thenCompose(checked -> !saved.maintenance() ? CompletableFuture.completedStage(checked)
                         : actors.reached(FormatLevel.GATEWAY, ClusterTrafficService.FEATURE).thenApply(level -> checked))
+                .thenCompose(checked -> !saved.isUnreleased() ? CompletableFuture.completedStage(checked)
+                        : actors.reached(FormatLevel.ATTRIBUTES, "versions whose jobs have failed").thenApply(level -> checked))
                 .thenCompose(checked -> !saved.usesBuilds() ? CompletableFuture.completedStage(checked)
                         : actors.reached(FormatLevel.BUILDS, DeploymentBuilds.FEATURE).thenApply(level -> checked));
     }

@@ -28,11 +28,14 @@ public final class SavedDeployments {
     /**
      * The version before an update under way. It is the update's target if there is no such version, or if that could not read
      * what is stored by now. A staged version is not kept. Empty unless the deployment is active, and if its first
-     * version has failed.
+     * version has failed and was not kept.
      */
     public static Optional<SavedDeployment> of(DeploymentState state) {
-        Version current = state.update().filter(update -> state.versions().number() == 0 || !update.newEventType().isEmpty())
-                .map(Update::target).orElseGet(state::current);
+        Optional<Version> unreleased = state.versions().unreleased().filter(kept -> state.update().isEmpty()
+                || state.migrating().isPresent());
+        Version current = unreleased.or(() -> state.update()
+                .filter(update -> state.versions().number() == 0 || !update.newEventType().isEmpty()).map(Update::target))
+                .orElseGet(state::current);
         if (state.phase() != DeploymentState.Phase.ACTIVE || current.number() == 0) {
             return Optional.empty();
         }
@@ -40,7 +43,8 @@ public final class SavedDeployments {
         List<HistoryEntry> versions = new ArrayList<>(
                 history.stream().filter(entry -> entry.wasLive() && entry.version() < current.number()).toList());
         versions.add(history.stream().filter(entry -> entry.version() == current.number()).findFirst().orElseThrow()
-                .withOverrides(overridesOf(current)).ended(HistoryEntry.Outcome.SUCCEEDED, ""));
+                .withOverrides(overridesOf(current))
+                .ended(unreleased.isPresent() ? HistoryEntry.Outcome.FAILED : HistoryEntry.Outcome.SUCCEEDED, ""));
         return Optional.of(new SavedDeployment(state.createdAtMillis(), withoutRestarted(versions), state.missingSettings(),
                 current.databases().stream().map(DatabaseRef::database).distinct().toList(), BuildLedger.of(state).options(),
                 state.traffic().maintenance()));

@@ -63,6 +63,29 @@ class SavedDeploymentsTest {
     }
 
     @Test
+    void aVersionWhoseMigrationHasFailedIsRestoredWithThatStillDue() {
+        List<RoleSpec> roles = List.of(WORKER, MIGRATION);
+        Overrides given = new Overrides(Map.of("migrate.settings.password", "given"), true);
+        ask(new DeploymentRequest.Deploy("first", Samples.DIGEST, roles, Overrides.NONE));
+        ask(new DeploymentRequest.KeepUpdate(state.revision(), "failed", List.of()));
+        SavedDeployment saved = SavedDeployments.of(state).orElseThrow();
+        ask(deploy(roles, given));
+        assertEquals(saved, SavedDeployments.of(state).orElseThrow());
+        state = DeploymentState.absent("shop");
+
+        ask(new DeploymentRequest.Restore("restore", roles, 5, saved.versions(), List.of("migrate.settings.password")));
+        assertEquals(0, state.versions().number());
+        assertEquals(roles, state.latest().roles());
+        assertEquals(List.of("migrate.settings.password"), state.missingSettings());
+
+        ask(new DeploymentRequest.StartUpdate("second", state.revision(), HistoryEntry.Cause.SET,
+                new VersionSpec(Samples.DIGEST, roles, given), Overrides.NONE, UpdatePolicy.DEFAULT));
+        assertTrue(state.migrating().isPresent());
+        ask(new DeploymentRequest.CancelUpdate("cancel", 2));
+        assertEquals(List.of("migrate.settings.password"), state.missingSettings());
+    }
+
+    @Test
     void aRestoredDeploymentRunsNothingAndNoMigration() {
         ask(new DeploymentRequest.Deploy("first", Samples.DIGEST, List.of(WORKER, MIGRATION), Overrides.NONE));
         SavedDeployment saved = SavedDeployments.of(state).orElseThrow();

@@ -86,6 +86,22 @@ class FailedUpdatesTest {
     }
 
     @Test
+    void aBackupHasTheSettingsOfAVersionWhoseReleaseHasFailed(@TempDir Path backups) throws IOException {
+        Files.writeString(folder.resolve("Procfile"),
+                "release: " + NEEDS_BOTH + "echo $FIRST >data/released\nworker: cat data/released && exec sleep 600");
+        failed("deploy", folder.toString(), "--name", "blog", "--volume", "data");
+        failed("set", "blog", "FIRST=from-the-backup");
+        cloud.command("backup", backups.toString());
+        failed("set", "blog", "FIRST=later");
+
+        assertHas("blog", cloud.command("restore", backups.toString(), "--deployment", "blog", "--replace").text());
+        cloud.command("start", "blog");
+        assertEquals(0, cloud.command("ps", "blog", "--json").json().get("instances").size());
+        assertHas("blog runs version 3", cloud.command("set", "blog", "SECOND=2").text());
+        assertHas("from-the-backup", cloud.command("logs", "blog/worker/0").text());
+    }
+
+    @Test
     void aWorkerThatRunsOnceMoreOnItsVolumeIsWarnedOf() throws IOException {
         Files.writeString(folder.resolve("Procfile"),
                 "worker: echo works; mkdir data/lock 2>/dev/null || exit 0; exec sleep 600");

@@ -33,6 +33,7 @@ public final class DeploymentJson {
     private static final String VERSIONS_WITH_IMAGES = "versionsWithImages";
     private static final String VERSIONS_WITH_BUILDS = "versionsWithBuilds";
     private static final String VERSIONS_WITH_GATEWAY = "versionsWithGateway";
+    private static final String VERSIONS_WITH_UNRELEASED = "versionsWithUnreleased";
 
     private DeploymentJson() {}
 
@@ -72,14 +73,19 @@ public final class DeploymentJson {
         item.properties().set(VERSIONS_WITH_BUILDS, item.properties().remove(fieldOfVersions(item)));
     }
 
-    /** The same for a release below the format level {@code GATEWAY}. It must come after the others. */
+    /** The same for a release below the format level {@code GATEWAY}. It must come after those above. */
     static void keepFromReleasesWithoutGatewayRules(Item item) {
         item.properties().set(VERSIONS_WITH_GATEWAY, item.properties().remove(fieldOfVersions(item)));
     }
 
+    /** An earlier release refuses the item then. It would start the version without its jobs. This must come last. */
+    static void markUnreleased(Item item) {
+        item.properties().set(VERSIONS_WITH_UNRELEASED, item.properties().remove(fieldOfVersions(item)));
+    }
+
     private static String fieldOfVersions(Item item) {
-        return Stream.of(VERSIONS_WITH_GATEWAY, VERSIONS_WITH_BUILDS, VERSIONS_WITH_IMAGES, VERSIONS_WITH_NETWORK)
-                .filter(item.properties()::has).findAny().orElse("versions");
+        return Stream.of(VERSIONS_WITH_UNRELEASED, VERSIONS_WITH_GATEWAY, VERSIONS_WITH_BUILDS, VERSIONS_WITH_IMAGES,
+                VERSIONS_WITH_NETWORK).filter(item.properties()::has).findAny().orElse("versions");
     }
 
     private static void write(ObjectNode json, ObjectNode secrets, HistoryEntry version) {
@@ -122,6 +128,10 @@ public final class DeploymentJson {
                     json.required("package").asText(), new Overrides(values, json.required("complete").asBoolean()),
                     List.of(requestId), millis(json.required("at")), HistoryEntry.Outcome.SUCCEEDED, "")
                     .withOrigin(new BuildOrigin(json.path("build").asInt(), json.path("commit").asText())));
+        }
+        if (item.properties().has(VERSIONS_WITH_UNRELEASED)) {
+            versions.add(versions.removeLast()
+                    .ended(HistoryEntry.Outcome.FAILED, "its jobs had not succeeded when the backup was made"));
         }
         return versions.isEmpty() ? Optional.empty()
                 : Optional.of(new SavedDeployment(millis(item.properties().required("createdAt")), versions, missing, List.of(),

@@ -137,7 +137,7 @@ public final class DeploymentTransfer implements ItemTransfer {
         if (state.tenure().isOfTeam()) {
             item.properties().put(Item.PROJECT, state.tenancy().project());
         }
-        if (state.roles().stream().anyMatch(role -> role.options().hasImage())) {
+        if (state.latest().roles().stream().anyMatch(role -> role.options().hasImage())) {
             item.properties().put(Item.HAS_IMAGE, true);
         }
         if (state.tenancy().network()) {
@@ -148,11 +148,14 @@ public final class DeploymentTransfer implements ItemTransfer {
             DeploymentJson.keepFromReleasesWithoutImages(item);
         }
         if (SavedDeployments.of(state).filter(SavedDeployment::usesBuilds).isPresent()
-                || state.roles().stream().anyMatch(role -> ShellLine.followsHeroku(role.options().command()))) {
+                || state.latest().roles().stream().anyMatch(role -> ShellLine.followsHeroku(role.options().command()))) {
             DeploymentJson.keepFromReleasesWithoutBuilds(item);
         }
         if (state.traffic().maintenance()) {
             DeploymentJson.keepFromReleasesWithoutGatewayRules(item);
+        }
+        if (SavedDeployments.of(state).filter(SavedDeployment::isUnreleased).isPresent()) {
+            DeploymentJson.markUnreleased(item);
         }
         return item;
     }

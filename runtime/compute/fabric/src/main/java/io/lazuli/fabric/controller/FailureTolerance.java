@@ -46,8 +46,8 @@ record FailureTolerance(Set<String> readyRoles) {
     }
 
     /**
-     * Turns the abort of a migration into the request to keep its version unreleased. The current version ends by that, and
-     * leaves the backups. So it must have no Ready role, no schedule and no volume.
+     * Turns the abort of a migration into the request to keep its version unreleased. The current version ends by that, so
+     * it must have no Ready role, no schedule and no volume.
      */
     DeploymentRequest applyTo(DeploymentRequest request, DeploymentState state) {
         boolean losesNothing = readyRoles.isEmpty() && state.roles().stream()

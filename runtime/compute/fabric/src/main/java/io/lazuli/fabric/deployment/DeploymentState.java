@@ -232,10 +232,7 @@ public record DeploymentState(
                     Phase.ACTIVE, next, name, e.requestId(), e.packageDigest(), e.atMillis(), next, e.roles(),
                     Map.of(), Map.of(), Versions.first(e.requestId(), e.packageDigest(), e.overrides(), e.atMillis()), disposal,
                     false, List.of(), tenure.heldBy(tenancy()), Autoscaling.NONE, Optional.empty(), TrafficState.LIVE);
-            case DeploymentEvent.Restored e -> new DeploymentState(
-                    Phase.ACTIVE, next, name, e.requestId(), e.history().getLast().packageDigest(), e.createdAtMillis(), next,
-                    e.roles(), Map.of(), Map.of(), Versions.of(e.history()), disposal, true, e.missingSettings(),
-                    tenure.heldBy(tenancy()), Autoscaling.NONE, Optional.empty(), new TrafficState(e.maintenance(), 0));
+            case DeploymentEvent.Restored e -> restored(e, next);
             case DeploymentEvent.TrafficChanged e -> withTraffic(e.traffic());
             case DeploymentEvent.StoppedChanged e -> AutoCounts.stopped(this, e.stopped());
             case DeploymentEvent.AutoScaled e -> AutoCounts.apply(this, e);
@@ -261,6 +258,18 @@ public record DeploymentState(
             case Removed e ->
                     absent(name, next, disposal == Disposal.PURGE ? new Tenure(Tenancy.DEFAULT, revision, false) : tenure);
         };
+    }
+
+    /** The last version of the history is current, or unreleased if it has failed. */
+    private DeploymentState restored(DeploymentEvent.Restored event, long next) {
+        HistoryEntry last = event.history().getLast();
+        boolean unreleased = last.outcome() == HistoryEntry.Outcome.FAILED;
+        Versions known = !unreleased ? Versions.of(event.history()) : Versions.ofUnreleased(event.history(),
+                new Version(last.version(), last.packageDigest(), event.roles(), last.overrides(), next, Map.of(), Map.of()));
+        return new DeploymentState(
+                Phase.ACTIVE, next, name, event.requestId(), last.packageDigest(), event.createdAtMillis(), next,
+                unreleased ? List.of() : event.roles(), Map.of(), Map.of(), known, disposal, true, event.missingSettings(),
+                tenure.heldBy(tenancy()), Autoscaling.NONE, Optional.empty(), new TrafficState(event.maintenance(), 0));
     }
 
     private DeploymentState withBuilds(BuildLedger ledger, BuildOrigin origin) {
@@ -329,7 +338,7 @@ public record DeploymentState(
         return new DeploymentState(
                 phase, revision + 1, name, requestId, current.packageDigest(), createdAtMillis, deployedRevision, current.roles(),
                 current.generations(), current.endedNodes(), others.withCurrent(current), disposal, stopped,
-                StopRules.stillMissing(missingSettings, current), tenure, autoscaling, builds, traffic);
+                StopRules.stillMissing(missingSettings, others.unreleased().orElse(current)), tenure, autoscaling, builds, traffic);
     }
 
     /** At the same revision. */

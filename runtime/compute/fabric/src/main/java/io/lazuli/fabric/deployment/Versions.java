@@ -53,6 +53,12 @@ public record Versions(
         return new Versions(current.version(), current.overrides(), history);
     }
 
+    /** Of a deployment that runs nothing, because the last of these is unreleased. */
+    static Versions ofUnreleased(List<HistoryEntry> history, Version last) {
+        return new Versions(0, last.overrides(), history)
+                .withFirstStart(Optional.of(new FirstStart(List.of(), Optional.of(last))));
+    }
+
     /** The version that a request has made or cancelled. */
     public Optional<HistoryEntry> entryOf(String requestId) {
         return history.stream().filter(entry -> entry.requestIds().contains(requestId)).findFirst();

@@ -43,7 +43,7 @@ record ImageBackup(ImageBlobs blobs, UploadReceipts receipts, ImageReferences re
 
     @Override
     public boolean areNeededBy(DeploymentState state) {
-        return SavedDeployments.of(state).filter(saved -> !ImageReferences.ofRoles(state.roles()).isEmpty()
+        return SavedDeployments.of(state).filter(saved -> !ImageReferences.ofRoles(state.latest().roles()).isEmpty()
                 || (blobs.wereEverStored() && saved.versions().stream().anyMatch(this::mayHaveImages))).isPresent();
     }
 
