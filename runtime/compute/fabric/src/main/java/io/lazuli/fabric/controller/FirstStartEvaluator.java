@@ -46,7 +46,7 @@ record FirstStartEvaluator(long defaultStartTimeoutMillis) {
     }
 
     /** A run that lasted has reset the failures. Runs that the node could not start are none. */
-    private static boolean hasNeverRun(InstanceStatus status) {
+    static boolean hasNeverRun(InstanceStatus status) {
         boolean givenUp = status.state() == InstanceState.FAILED || (status.state() != InstanceState.READY
                 && status.lastError().startsWith(DeploymentApi.Instance.START_TIMEOUT_EXCEEDED));
         return givenUp && (status.failures() == 0 || status.failures() >= status.restartCount());

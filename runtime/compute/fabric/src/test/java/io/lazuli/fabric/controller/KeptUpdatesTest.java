@@ -138,9 +138,43 @@ class KeptUpdatesTest {
     void aControllerThatCannotKnowUndoes() {
         deploy(web(BAD));
         cloud.replaceController();
-        markFirstVersion();
         set(web(BAD));
         assertFailed(1);
+    }
+
+    @Test
+    void aControllerThatHasMissedTheFirstDeployGoesByTheMarkInTheHistory() {
+        deploy(web(BAD), worker(BAD));
+        cloud.replaceController();
+        markFirstVersion();
+        set(web(BAD), worker(BAD));
+        assertFailed(2);
+    }
+
+    @Test
+    void theMarkedRoleNeedNotBeSeenFailing() {
+        deploy(web(BAD));
+        List.of(1, 2, 3).forEach(cloud::removeNode);
+        cloud.replaceController();
+        markFirstVersion();
+        start("v1", web(BAD));
+        cloud.addNode(4);
+        cloud.settle();
+        assertFailed(2);
+    }
+
+    @Test
+    void besideTheMarkARoleCountsAsReadyUntilItIsSeenFailing() {
+        deploy(web(BAD), worker(GOOD));
+        List.of(1, 2, 3).forEach(cloud::removeNode);
+        cloud.replaceController();
+        markFirstVersion();
+        start("v1", web(BAD), worker(BAD));
+        cloud.addNode(4);
+        cloud.settle();
+        assertFailed(1);
+        set(web(BAD), worker(GOOD));
+        assertFailed(3);
     }
 
     @Test
