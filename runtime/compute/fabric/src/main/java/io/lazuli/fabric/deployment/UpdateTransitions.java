@@ -109,16 +109,20 @@ final class UpdateTransitions {
         if (versions.update().isPresent() && replaced.isEmpty()) {
             Update running = versions.update().get();
             // Whoever repeats a command that was interrupted follows its update.
-            boolean same = running.cause() == start.cause() && isSame(running.target(), start)
+            boolean repeated = running.cause() == start.cause() && isSame(running.target(), start)
                     && versions.dataOfVersion(running.target().number()) == start.dataOfVersion();
-            return same && running.stage() != UpdateStage.REVERTING ? Decision.nothing() : busy(running);
+            return repeated && running.stage() != UpdateStage.REVERTING ? Decision.nothing() : busy(running);
         }
         if (!state.autoscaling().isAllBetween(start.revision(), state.revision())) {
             return changedMeanwhile();
         }
         Version current = state.current().withOverrides(start.currentOverrides());
         boolean staging = start.cause() == Cause.STAGE;
-        if (!staging && isSame(current, start) && start.dataOfVersion() == 0) {
+        boolean same = !staging && isSame(current, start) && start.dataOfVersion() == 0;
+        // Whoever repeats a command whose update was kept must not get a success. Its failed roles start again.
+        Optional<FirstStart> retried = versions.firstStart()
+                .filter(first -> same && !state.stopped() && versions.number() > 1 && versions.unjudgedFirst().isPresent());
+        if (same && retried.isEmpty()) {
             return Decision.nothing();
         }
         Optional<Version> underTest = underTest();
@@ -126,7 +130,9 @@ final class UpdateTransitions {
             return conflict("version " + underTest.get().number() + " of '" + name + "' is staged and would lack this change; "
                     + "run 'lazuli swap " + name + "' or 'lazuli swap " + name + " --discard' first");
         }
-        Version target = AutoCounts.carried(state, current.withOnly(mayGoOn(current, start))
+        List<RoleSpec> goingOn = mayGoOn(current, start).stream()
+                .filter(role -> retried.isEmpty() || retried.get().readyRoles().contains(role.name())).toList();
+        Version target = AutoCounts.carried(state, current.withOnly(goingOn)
                 .successor(versions.nextNumber(), start.target(), staging, state.revision() + 1));
         Update update = new Update(start.cause(), target, start.policy(), UpdateStage.MIGRATING, 0,
                 replaced.map(Update::newEventType).orElse(""), false);

@@ -8,6 +8,7 @@ import io.lazuli.fabric.api.HistoryEntry.Outcome;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.DesiredCopy;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -105,6 +107,19 @@ class KeptUpdatesTest {
         cloud.settle();
         assertFailed(4);
         assertEquals(List.of("v2", "v2", "v2"), cloud.serving("worker", false));
+    }
+
+    @Test
+    void aCommandWhoseUpdateWasKeptFailsAgainWhenItIsRepeated() {
+        deploy(web(BAD), worker(GOOD));
+        RoleSpec[] roles = {web(BAD), worker(GOOD)};
+        set(roles);
+        assertFailed(2);
+        start("v1", roles);
+        assertEquals(Set.of("web"), cloud.state().desiredCopies().stream().filter(DesiredCopy::watched)
+                .map(copy -> copy.spec().key().role()).collect(Collectors.toSet()));
+        cloud.settle();
+        assertFailed(3);
     }
 
     @Test
