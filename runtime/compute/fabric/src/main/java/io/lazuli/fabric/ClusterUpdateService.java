@@ -365,6 +365,7 @@ final class ClusterUpdateService implements UpdateService {
 
     CompletionStage<Accepted> start(
             DeploymentState state, Cause cause, String digest, UnaryOperator<Overrides> basis, Change change, int dataOfVersion) {
+        List<RoleSpec> before = state.latest().roles();
         return currentOverrides(state).thenCompose(current -> prepare(state, cause, digest, basis.apply(current), change)
                 .thenCompose(checked -> checkHiddenSite(state, cause, checked))
                 .thenCompose(checked -> admitImages(state, checked))
@@ -376,15 +377,15 @@ final class ClusterUpdateService implements UpdateService {
                                 bound -> despiteNote(state, known ->
                                         begin(known, cause, bound.pinned(), current, change, dataOfVersion))
                                         .thenApply(accepted -> accepted.warning(cause == Cause.STAGE ? List.of()
-                                                : RemovedRoles.warnings(state.name(), state.roles(), current, checked.roles())))
+                                                : RemovedRoles.warnings(state.name(), before, current, checked.roles())))
                                         .thenApply(accepted -> accepted.warning(warnings).warning(bound.warnings())
-                                                .warning(VolumeAdmission.warnings(state.roles(), checked.roles()))
+                                                .warning(VolumeAdmission.warnings(before, checked.roles()))
                                                 .warning(cause == Cause.STAGE ? List.of()
                                                         : NetworkChanges.warnings(state.roles(), checked.roles())))))));
     }
 
     private CompletionStage<DeployablePackage> checkHiddenSite(DeploymentState state, Cause cause, DeployablePackage checked) {
-        if (cause != Cause.DEPLOY || !HiddenSiteCheck.applies(state.current().spec(), checked.roles())) {
+        if (cause != Cause.DEPLOY || !HiddenSiteCheck.applies(state.latest().spec(), checked.roles())) {
             return CompletableFuture.completedStage(checked);
         }
         return manifest(state.packageDigest()).thenCompose(packaged -> explained(packages.roleFiles(state.packageDigest()))
@@ -396,7 +397,8 @@ final class ClusterUpdateService implements UpdateService {
 
     /** Also where a key that is set by hand hides the stricter sign-in of a new package. */
     private CompletionStage<List<String>> signInWarnings(DeploymentState state, Cause cause, DeployablePackage checked) {
-        List<String> opened = cause == Cause.STAGE ? List.of() : new SignInChanges(state.roles(), checked.roles()).warnings();
+        List<String> opened = cause == Cause.STAGE ? List.of()
+                : new SignInChanges(state.latest().roles(), checked.roles()).warnings();
         if (checked.overrides().keys().isEmpty() || cause == Cause.ROLLBACK || checked.digest().equals(state.packageDigest())) {
             return CompletableFuture.completedStage(opened);
         }
@@ -451,7 +453,7 @@ final class ClusterUpdateService implements UpdateService {
         }
         List<String> paused = RoleValues.pausedRules(state.name(), checked.spec(), change);
         List<String> idle = cause == Cause.SET && change.unset().isEmpty() && !change.reset() ? List.of()
-                : ProcfileCounts.warnings(state.name(), state.current().spec(), checked.spec());
+                : ProcfileCounts.warnings(state.name(), state.latest().spec(), checked.spec());
         List<String> overridden = IneffectiveSettings.overridden(checked.roles(), change);
         Optional<VersionSpec> running = state.phase() == Phase.ACTIVE ? Optional.of(state.current().spec()) : Optional.empty();
         return cause == Cause.ROLLBACK ? CompletableFuture.completedStage(paused)

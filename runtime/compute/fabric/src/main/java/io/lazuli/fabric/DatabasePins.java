@@ -50,9 +50,10 @@ final class DatabasePins {
         return wanted;
     }
 
-    /** Of the live version, of the staged one and of an update. */
+    /** Of the live or unreleased version, of the staged one and of an update. */
     static List<DatabaseRef> named(DeploymentState state) {
-        return state.allVersions().flatMap(version -> version.databases().stream()).distinct().toList();
+        return Stream.concat(state.allVersions(), state.versions().unreleased().stream())
+                .flatMap(version -> version.databases().stream()).distinct().toList();
     }
 
     /**
@@ -83,7 +84,7 @@ final class DatabasePins {
      * a swap has left staged does not give back a login that the live version has lost.
      */
     static void requireInUse(DeploymentState state, List<DatabaseRef> next, String project) {
-        List<DatabaseRef> live = state.current().databases();
+        List<DatabaseRef> live = state.latest().databases();
         List<String> restricted = live.stream().filter(DatabaseRef::hasLogin).map(DatabaseRef::database).toList();
         List<String> inUse = Stream.concat(live.stream(), named(state).stream().filter(ref -> !restricted.contains(ref.name())))
                 .map(DatabaseRef::name).toList();

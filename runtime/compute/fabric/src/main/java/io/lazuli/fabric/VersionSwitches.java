@@ -62,7 +62,7 @@ record VersionSwitches(ClusterUpdateService updates, FabricActors actors, Volume
             Overrides basis = basis(state, earlier, current);
             return updates.prepare(state, Cause.ROLLBACK, earlier.packageDigest(), basis, change)
                     .thenApply(target -> basis.and(lostSignIns(state, target.roles(), change).keeping())
-                            .and(new KeptVolumes(state.roles(), target.roles()).keeping()))
+                            .and(new KeptVolumes(state.latest().roles(), target.roles()).keeping()))
                     .thenCompose(overrides -> updates.prepare(state, Cause.ROLLBACK, earlier.packageDigest(), overrides, change))
                     .thenCombine(databases.of(state),
                             (target, own) -> target.withDatabases(DatabasePins.newest(target.databases(), own)))
@@ -103,7 +103,7 @@ record VersionSwitches(ClusterUpdateService updates, FabricActors actors, Volume
     }
 
     private static SignInChanges lostSignIns(DeploymentState state, List<RoleSpec> next, Change change) {
-        return new SignInChanges(change.weakenSignIn() ? List.of() : state.roles(), next);
+        return new SignInChanges(change.weakenSignIn() ? List.of() : state.latest().roles(), next);
     }
 
     private static FabricException nothingStaged(String name) {
@@ -131,7 +131,7 @@ record VersionSwitches(ClusterUpdateService updates, FabricActors actors, Volume
         int version = earlier.version();
         return updates.prepare(state, Cause.ROLLBACK, digest, basis, change).thenCompose(target -> {
             SignInChanges lost = lostSignIns(state, target.roles(), change);
-            KeptVolumes kept = new KeptVolumes(state.roles(), target.roles());
+            KeptVolumes kept = new KeptVolumes(state.latest().roles(), target.roles());
             Overrides overrides = basis.and(lost.keeping()).and(kept.keeping());
             return volumes.ofRollback(state, version, target.roles(), change.withData()).thenCompose(ofData ->
                     updates.start(state, Cause.ROLLBACK, digest, current -> overrides, withOrigin(change, earlier.origin()),

@@ -36,19 +36,20 @@ record VolumePathChecks(FabricActors actors, PackageSource packages) {
     CompletionStage<Overrides> carriedOver(
             DeploymentState state, String digest, PackageManifest next, Overrides earlier, Change change) {
         return previous(state, digest, next).thenApply(previous -> new ImageVolumeChanges(
-                state.roles(), AppVolumes.withoutStaleKeys(earlier, previous, next), previous.imageVolumes(), next)
+                state.latest().roles(), AppVolumes.withoutStaleKeys(earlier, previous, next), previous.imageVolumes(), next)
                 .carriedOver(change));
     }
 
     /** The keys that lead new volumes below {@code /app} into the package. Only a sandbox of a new node shows them at both. */
     CompletionStage<Overrides> keysBelowApp(DeploymentState state, List<RoleSpec> target) {
-        if (AppVolumes.keys(state.roles(), target, List.of()).values().isEmpty()) {
+        if (AppVolumes.keys(state.latest().roles(), target, List.of()).values().isEmpty()) {
             return CompletableFuture.completedStage(Overrides.NONE);
         }
         // A cloud that has just been started is about to learn its level.
         return actors.reached(FormatLevel.VOLUMES, "volumes").thenCompose(known -> actors.hasSandbox(state))
                 .thenCompose(sandbox -> sandbox && actors.hasReached(FormatLevel.ATTRIBUTES)
-                        ? new VolumeChecks(actors).read(state).thenApply(stored -> AppVolumes.keys(state.roles(), target, stored))
+                        ? new VolumeChecks(actors).read(state)
+                                .thenApply(stored -> AppVolumes.keys(state.latest().roles(), target, stored))
                         : CompletableFuture.completedStage(Overrides.NONE));
     }
 
@@ -59,11 +60,12 @@ record VolumePathChecks(FabricActors actors, PackageSource packages) {
     }
 
     private CompletionStage<List<String>> checkImages(DeploymentState state, DeployablePackage target, Change change) {
-        if (!VolumeAdmission.hasVolumes(state.roles()) || !hasImages(target) || target.digest().equals(state.packageDigest())) {
+        if (!VolumeAdmission.hasVolumes(state.latest().roles()) || !hasImages(target)
+                || target.digest().equals(state.packageDigest())) {
             return CompletableFuture.completedStage(List.of());
         }
         return manifest(target).thenCompose(next -> previous(state, target.digest(), next).thenApply(previous ->
-                new ImageVolumeChanges(state.roles(), state.current().overrides(), previous.imageVolumes(), next)
+                new ImageVolumeChanges(state.latest().roles(), state.current().overrides(), previous.imageVolumes(), next)
                         .check(state.name(), target, change)));
     }
 
@@ -75,18 +77,18 @@ record VolumePathChecks(FabricActors actors, PackageSource packages) {
 
     /** A damaged package must not keep its successor away. Each volume then counts as a {@code VOLUME}, which loses none. */
     private CompletionStage<PackageManifest> previous(DeploymentState state, String digest, PackageManifest next) {
-        if (!VolumeAdmission.hasVolumes(state.roles()) || digest.equals(state.packageDigest())) {
+        if (!VolumeAdmission.hasVolumes(state.latest().roles()) || digest.equals(state.packageDigest())) {
             return CompletableFuture.completedStage(next);
         }
         return packages.manifest(state.packageDigest()).exceptionally(failure -> {
             LOG.warn("The current package of '{}' cannot be read: {}", state.name(), failure.toString());
-            return new PackageManifest(List.of(), "", state.roles().stream().collect(Collectors.toMap(
+            return new PackageManifest(List.of(), "", state.latest().roles().stream().collect(Collectors.toMap(
                     RoleSpec::name, role -> role.ownVolumes().stream().map(VolumeMount::path).toList())), Map.of());
         });
     }
 
     private CompletionStage<List<String>> checkFiles(DeploymentState state, DeployablePackage target, Change change) {
-        List<FileVolumes.Added> added = FileVolumes.added(state.roles(), target.roles());
+        List<FileVolumes.Added> added = FileVolumes.added(state.latest().roles(), target.roles());
         if (added.isEmpty()) {
             return CompletableFuture.completedStage(List.of());
         }

@@ -14,6 +14,7 @@ import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentSnapshot;
 import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.durable.FabricDurableSerializer;
 import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.Isolation;
@@ -212,6 +213,17 @@ class DatabasePinsTest {
         assertEquals(
                 List.of("the name 'shop' leads to the owner's login of the database 'shop' now, and no longer to 'shop.app'"),
                 DatabasePins.loginsLostBySwap(state.current().databases(), NAMED));
+    }
+
+    @Test
+    void aVersionWhoseReleaseHasFailedStillUsesItsDatabase() {
+        RoleSpec main = pinned(1).roles().getFirst();
+        state = DeploymentState.absent("app");
+        ask(new DeploymentRequest.Deploy(
+                "first", "ab", List.of(main.withOptions(main.options().withBeforeUpdate(1))), Overrides.NONE));
+        ask(new DeploymentRequest.KeepUpdate(state.revision(), "failed", List.of()));
+        assertEquals(pinned(1).databases(), DatabasePins.named(state));
+        DatabasePins.requireInUse(state, NAMED, "default");
     }
 
     @Test

@@ -102,6 +102,17 @@ class FailedUpdatesTest {
     }
 
     @Test
+    void theNextDeployIsComparedWithAVersionWhoseReleaseHasFailed() throws IOException {
+        Path procfile = Files.writeString(folder.resolve("Procfile"), "release: false\nweb: sleep 600\nworker: sleep 600");
+        failed("deploy", folder.toString(), "--name", "wiki", "--set", "worker.TITLE=notes");
+        Path service = Files.writeString(folder.resolve("service.conf"), "roles.report { kind = job, command = [date] }");
+        assertHas("service.conf", failed("deploy", folder.toString(), "--name", "wiki"));
+        Files.delete(service);
+        Files.writeString(procfile, "release: false\nweb: sleep 600");
+        assertHas("lazuli set wiki worker.TITLE=notes", failed("deploy", folder.toString(), "--name", "wiki"));
+    }
+
+    @Test
     void aWorkerThatRunsOnceMoreOnItsVolumeIsWarnedOf() throws IOException {
         Files.writeString(folder.resolve("Procfile"),
                 "worker: echo works; mkdir data/lock 2>/dev/null || exit 0; exec sleep 600");
