@@ -6,7 +6,6 @@ import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.UpdateService;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,15 +19,15 @@ final class TakenBackSettings {
 
     /** Each as {@code [ROLE.]KEY}, sorted. Empty once a later version has taken the place of the one that stayed. */
     static List<String> of(UpdateService.History history, HistoryEntry entry) {
-        int staying = Math.max(history.current(), history.unreleased());
+        // The values of a first deploy stay even if its migration is undone.
+        int staying = Math.max(1, Math.max(history.current(), history.unreleased()));
         boolean undone = entry.outcome() == Outcome.FAILED || entry.outcome() == Outcome.CANCELLED;
         // A swap that is undone leaves its version staged.
         if (!undone || entry.version() <= staying || entry.cause() == HistoryEntry.Cause.SWAP) {
             return List.of();
         }
-        Optional<Overrides> stayed = staying == 0 ? Optional.of(Overrides.NONE)
-                : history.versions().stream().filter(one -> one.version() == staying).map(HistoryEntry::overrides).findAny();
-        return stayed.map(before -> changes(before, entry.overrides())).orElse(List.of());
+        return changes(history.versions().stream().filter(one -> one.version() == staying).map(HistoryEntry::overrides)
+                .findAny().orElse(Overrides.NONE), entry.overrides());
     }
 
     /** A count that the update lacks may have been set by {@code scale} since. */

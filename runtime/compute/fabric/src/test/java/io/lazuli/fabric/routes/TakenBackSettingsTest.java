@@ -40,6 +40,14 @@ class TakenBackSettingsTest {
     void aKeptVersionTakesNothingBack() {
         HistoryEntry failed = entry(2, Outcome.FAILED, Map.of("*.settings.NEW", "1"));
         assertEquals(List.of(), takenBack(0, 2, failed));
-        assertEquals(List.of("NEW"), takenBack(0, 0, failed));
+    }
+
+    @Test
+    void theValuesOfAFirstDeployAreNotTakenBack() {
+        HistoryEntry first = entry(1, Outcome.FAILED, Map.of("*.settings.GIVEN", "1"));
+        HistoryEntry second = entry(2, Outcome.FAILED, Map.of("*.settings.GIVEN", "1", "*.settings.NEW", "1"));
+        UpdateService.History history = new UpdateService.History(0, 0, List.of(), Optional.empty(), List.of(first, second));
+        assertEquals(List.of(), TakenBackSettings.of(history, first));
+        assertEquals(List.of("NEW"), TakenBackSettings.of(history, second));
     }
 }
