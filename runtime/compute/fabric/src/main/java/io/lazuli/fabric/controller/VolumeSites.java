@@ -49,7 +49,7 @@ final class VolumeSites {
         Optional<NodeId> node = held.stream().map(Entry::holder).findAny()
                 .or(() -> Optional.ofNullable(fleet.plan().placement().get(key)));
         return obstacle(fleet, key, held).map(VolumeSite::nowhere)
-                .or(() -> node.map(found -> new VolumeSite(node, ofMigration)));
+                .or(() -> node.map(found -> new VolumeSite(node, ofMigration, fleet.copiesOn(found, key).findAny().isPresent())));
     }
 
     private static Optional<String> obstacle(Fleet fleet, InstanceKey key, List<Entry> held) {

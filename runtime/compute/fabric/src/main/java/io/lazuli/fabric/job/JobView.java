@@ -78,8 +78,12 @@ record JobView(DeploymentState deployment, JobCoordinators.Cloud cloud) {
         return run.volumeOwner(name()).map(cloud.volumeSites()::get);
     }
 
-    /** Whether the instance shall run, or its scale rule may start it at any moment. */
+    /** Whether the instance shall run, is still stopping, or its scale rule may start it at any moment. */
     boolean mayRun(InstanceKey instance) {
+        VolumeSite site = cloud.volumeSites().get(instance);
+        if (site != null && site.inUse()) {
+            return true;
+        }
         return deployment.desiredInstances().stream().anyMatch(spec -> spec.key().equals(instance)) || (!deployment.stopped()
                 && deployment.current().role(instance.role()).filter(role -> role.scaleRule().isSet()).isPresent());
     }

@@ -233,7 +233,7 @@ class VolumePlacementTest {
         cloud.tick(1);
         assertEquals("waiting until wiki/web/0 has stopped", site().obstacle());
         cloud.tick(4);
-        assertEquals(new VolumeSite(Optional.of(node(1)), ""), site());
+        assertEquals(new VolumeSite(Optional.of(node(1)), "", true), site());
 
         cloud.ask("wiki", new DeploymentRequest.AdvanceUpdate(state().revision()));
         assertCopies("0 v2", "1 v2");
@@ -242,10 +242,20 @@ class VolumePlacementTest {
     }
 
     @Test
+    void aVolumeIsInUseUntilItsInstanceHasStopped() {
+        deployOnSecondNode();
+        cloud.ask("wiki", new DeploymentRequest.SetStopped(true));
+        cloud.tick(1);
+        assertEquals(new VolumeSite(Optional.of(node(2)), "", true), site());
+        cloud.tick(6);
+        assertEquals(new VolumeSite(Optional.of(node(2)), "", false), site());
+    }
+
+    @Test
     void aFirstDeployPlacesTheInstanceForItsMigration() {
         cloud.deploy("wiki", web(1, 0, "data"), migration());
         assertCopies("0 v1 waits");
-        assertEquals(new VolumeSite(Optional.of(node(1)), ""), site());
+        assertEquals(new VolumeSite(Optional.of(node(1)), "", true), site());
     }
 
     @Test

@@ -382,7 +382,7 @@ class JobPlannerTest {
         after(0);
         assertEquals(RunResult.of(State.PENDING, "it moves"), view.shownResult(state.runs().getLast()));
 
-        deployWithVolumes(Map.of(Samples.key("shop/web/1"), new VolumeSite(Optional.of(NODE), "")));
+        deployWithVolumes(Map.of(Samples.key("shop/web/1"), new VolumeSite(Optional.of(NODE), "", false)));
         after(0);
         InstanceSpec spec = state.runs().getLast().order(view).spec();
         assertTrue(spec.hasVolumes());
@@ -403,6 +403,15 @@ class JobPlannerTest {
                         .toList());
         setStopped(true);
         assertEquals(Optional.empty(), state.runs().get(1).order(view).besideInstance());
+    }
+
+    @Test
+    void anInstanceThatIsStillStoppingUsesTheVolumesOfARun() {
+        deployWithVolumes(Map.of(Samples.key("shop/web/0"), new VolumeSite(Optional.of(NODE), "", true)));
+        setStopped(true);
+        ask(new JobRequest.StartRun("web", "a", List.of("ls")));
+        after(0);
+        assertEquals(Optional.of(RoleKind.WEB), state.runs().getLast().order(view).besideInstance());
     }
 
     @Test
