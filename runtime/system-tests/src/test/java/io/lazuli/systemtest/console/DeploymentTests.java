@@ -197,6 +197,25 @@ abstract class DeploymentTests extends ConsoleTests {
     }
 
     @Test
+    void aFailedUpdateSaysWhetherItsSettingsStay(@TempDir Path folder) throws IOException {
+        Map<String, String> token = Map.of("LAZULI_ADMIN_TOKEN", TOKEN);
+        Files.writeString(folder.resolve("Procfile"), "release: test -n \"$FIRST\"\n"
+                + "worker: test -n \"$SECOND\" && test -z \"$BREAK\" && exec sleep 3600\n");
+        cloud.run(token, "deploy", folder.toString(), "--name=mailer");
+        open("/deployments/mailer");
+        assertThat(page.getByText("Version 1 has failed, and nothing runs")).isVisible();
+        assertThat(page.getByText("No version has come up yet, so its settings stay.")).isVisible();
+
+        cloud.run(token, "set", "mailer", "FIRST=1", "--health-timeout=1");
+        assertThat(page.getByText("Version 2 has failed, and is kept")).isVisible();
+
+        cloud.command(token, "set", "mailer", "SECOND=2", "--min-ready=0");
+        cloud.run(token, "set", "mailer", "BREAK=1", "--health-timeout=1");
+        assertThat(page.getByText("The changes of these settings are taken back: BREAK.")).isVisible();
+        cloud.command(token, "rm", "mailer");
+    }
+
+    @Test
     void aFileThatIsNoPackageIsRefusedWithTheReason() {
         choose("notes.jar", "no zip".getBytes(UTF_8));
         assertThat(dialog().getByRole(AriaRole.ALERT)).containsText("The package was not stored");
