@@ -26,8 +26,8 @@ final class TakenBackSettings {
         if (!undone || entry.version() <= staying || entry.cause() == HistoryEntry.Cause.SWAP) {
             return List.of();
         }
-        return changes(history.versions().stream().filter(one -> one.version() == staying).map(HistoryEntry::overrides)
-                .findAny().orElse(Overrides.NONE), entry.overrides());
+        return history.versions().stream().filter(one -> one.version() == staying).findAny()
+                .map(stayed -> changes(stayed.overrides(), entry.overrides())).orElse(List.of());
     }
 
     /** A count that the update lacks may have been set by {@code scale} since. */
