@@ -64,6 +64,10 @@ final class MemoryCloud {
         return all;
     }
 
+    synchronized List<String> incompleteCopies() {
+        return blobs.keySet().stream().filter(name -> blobs.get(name).blob().kind() == Remote.Kind.INCOMPLETE).toList();
+    }
+
     synchronized int position() {
         return log.size();
     }

@@ -229,6 +229,26 @@ class QuestionsTest extends TwoDevices {
     }
 
     @Test
+    void aCopyThatARestoreHasCutShortIsReplacedByItsFileOrReportedUntilItIsDeleted() throws Exception {
+        cloud.moves = false;
+        share("a", "b");
+        for (String name : List.of("a", "b")) {
+            int before = cloud.position();
+            desk.rename(name, "new " + name).settle();
+            cloud.rollBack(before + 1);
+            assertEquals(List.of("new " + name), cloud.incompleteCopies());
+            if (name.equals("b")) {
+                Files.delete(desk.root.resolve("new b"));
+            }
+            assertAsks(Kind.OTHER_HISTORY, desk.once());
+            FolderSync.answer(desk.root, Answer.MERGE);
+            assertEquals(name.equals("b") ? List.of("new b") : List.of(), paths(desk.once()));
+        }
+        cloud.remove("new b");
+        assertAllBecome(Map.of("a", "a", "new a", "a", "b", "b"));
+    }
+
+    @Test
     void aFolderIsBoundToItsContainer() throws Exception {
         share("a");
         desk.address = "account/other";

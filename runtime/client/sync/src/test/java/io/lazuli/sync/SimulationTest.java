@@ -176,7 +176,7 @@ class SimulationTest {
             device.direction = Direction.BOTH;
         }
         comeToRest();
-        for (int rounds = 0; renameTwins(); rounds++) {
+        for (int rounds = 0; renameTwins() || deleteFailedCopies(); rounds++) {
             assertTrue(rounds < MAX_TWIN_ROUNDS, "twins keep coming");
             comeToRest();
         }
@@ -237,6 +237,16 @@ class SimulationTest {
             }
         }
         return false;
+    }
+
+    /**
+     * A cloud that falls back into the middle of a copy keeps it as a failed one. Users delete that blob, as the manual says.
+     * Returns whether there were any.
+     */
+    private boolean deleteFailedCopies() {
+        List<String> failed = cloud.incompleteCopies();
+        failed.forEach(cloud::remove);
+        return !failed.isEmpty();
     }
 
     /** A step that fails, because sync or an earlier step has taken its file away, is what a user would meet too. */
