@@ -62,7 +62,7 @@ final class Connection {
             page.items().forEach(records::setRemote);
             marker = page.next();
         } while (marker.isPresent());
-        records.set(Fact.CURSOR, cursor);
+        view.listed(cursor);
         catchUp(name -> {});
     }
 

@@ -26,6 +26,10 @@ final class Records {
      */
     record Rename(String from, String to, boolean moved) {}
 
+    /** The entries {@code e} and {@code o} are synced with the same bytes, so a rename by case or Unicode form is half done. */
+    static final String SAME_FILE_OTHER_SPELLING =
+            "o.fold = e.fold and o.base_etag is not null and o.name <> e.name and +o.sha256 = e.sha256 and e.sha256 > ''";
+
     private static final int PAGE = 1000;
     private static final int MAX_CANDIDATES = 16;
     private static final String SELECT = """

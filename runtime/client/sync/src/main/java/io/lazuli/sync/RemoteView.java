@@ -3,6 +3,7 @@ package io.lazuli.sync;
 import io.lazuli.sync.Records.Fact;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +14,11 @@ import java.util.function.Consumer;
  * changes show it. Until then the changes of its name are older than it, and are passed over.
  */
 final class RemoteView {
+
+    /** The entry {@code e} is the new spelling of a name whose deletion is unconfirmed. */
+    private static final String OLD_SPELLING_UNCONFIRMED =
+            "exists (select 1 from unconfirmed u where u.name = e.source and u.etag = '')";
+    private static final String SPELLED_TWICE = "exists (select 1 from entries o where " + Records.SAME_FILE_OTHER_SPELLING + ")";
 
     private final Database database;
     private final Records records;
@@ -32,9 +38,15 @@ final class RemoteView {
     /** Nothing can confirm the unconfirmed writes any more, so their names are merged. */
     void forget() {
         records.unset(Fact.CURSOR);
-        records.forgetBases("select name from unconfirmed");
+        records.forgetBases("select name from unconfirmed union select name from entries e where " + OLD_SPELLING_UNCONFIRMED);
         database.run("delete from unconfirmed");
         records.forgetRemote();
+    }
+
+    /** The listing that began at this cursor is complete. What it lacks counts as {@linkplain #keepIfRenaming deleted}. */
+    void listed(String cursor) {
+        records.forgetBases("select name from entries e where etag is null and " + SPELLED_TWICE);
+        records.set(Fact.CURSOR, cursor);
     }
 
     void begin(String name) {
@@ -47,6 +59,10 @@ final class RemoteView {
         written.filter(item -> !etags.contains(item.etag())).ifPresent(item -> {
             records.setRemote(item);
             database.run("insert into unconfirmed (name, etag, made) values (?, ?, ?)", name, item.etag(), now);
+            if (item.kind() == Remote.Kind.DELETED) {
+                database.run("update entries set source = ?1 where name in (select o.name from entries e cross join entries o"
+                        + " where e.name = ?1 and " + Records.SAME_FILE_OTHER_SPELLING + ")", name);
+            }
         });
     }
 
@@ -59,6 +75,9 @@ final class RemoteView {
                         item.name(), etag);
             } else if (!item.name().isEmpty()) {
                 Optional.ofNullable(shown.get(item.name())).ifPresent(etags -> etags.add(etag));
+                if (item.kind() == Remote.Kind.DELETED) {
+                    keepIfRenaming(item.name(), changed);
+                }
                 records.setRemote(item);
                 changed.accept(item.name());
             }
@@ -68,6 +87,24 @@ final class RemoteView {
             database.text("select name from unconfirmed where made < ?", asked).ifPresent(name -> {
                 throw otherHistory("It has lost a change of " + name + " that it had acknowledged.");
             });
+        }
+    }
+
+    /**
+     * Another device has deleted this blob. If the container had the file under two spellings, that device may rely on the one
+     * that this device deletes. So the name loses its base, and its file is sent again. But a deletion that the cloud has refused
+     * is given up instead, since the two devices would undo each other without end.
+     */
+    private void keepIfRenaming(String name, Consumer<String> changed) {
+        List<String> refused = database.all("select o.name from entries e cross join entries o cross join agenda a"
+                + " where e.name = ? and " + Records.SAME_FILE_OTHER_SPELLING
+                + " and a.name = o.name and +a.action = 'DELETE_REMOTE' and a.problem is not null",
+                row -> row.getString(1), name);
+        refused.forEach(records::forgetBase);
+        refused.forEach(changed);
+        String renaming = SPELLED_TWICE + " or " + OLD_SPELLING_UNCONFIRMED;
+        if (database.has("select 1 from entries e where name = ? and (" + renaming + ")", name)) {
+            records.forgetBase(name);
         }
     }
 

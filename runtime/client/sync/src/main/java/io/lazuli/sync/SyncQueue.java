@@ -51,13 +51,17 @@ final class SyncQueue {
     private static final String NEW_NAME =
             "exists (select 1 from agenda n where n.action = iif(agenda.action = 'DELETE_REMOTE', 'SEND', 'FETCH') and ";
     private static final String SAME_LENGTH = "n.length = agenda.length and +n.lane in ('SMALL', 'LARGE', 'TWIN') and ";
+    private static final String RESPELLED = "exists (select 1 from entries e cross join entries o where e.name = agenda.name and "
+            + Records.SAME_FILE_OTHER_SPELLING + " and o.etag = o.base_etag"
+            + " and not exists (select 1 from agenda d where d.name = o.name))";
     /**
      * A deletion whose file seems to have a new name that is not stored yet, whatever keeps it from that: another spelling, or a
-     * name with the same length and the same inode or mtime.
+     * name with the same length and the same inode or mtime. It is free once its bytes are in sync under another spelling.
      */
-    static final String HELD = "(" + NEW_NAME + "n.fold = agenda.fold)"
+    static final String HELD = "((" + NEW_NAME + "n.fold = agenda.fold)"
             + " or (inode > 0 and " + NEW_NAME + SAME_LENGTH + "n.inode = agenda.inode))"
-            + " or (modified <> 0 and " + NEW_NAME + SAME_LENGTH + "n.modified = agenda.modified)))";
+            + " or (modified <> 0 and " + NEW_NAME + SAME_LENGTH + "n.modified = agenda.modified)))"
+            + " and not " + RESPELLED + ")";
     /** A deletion that waits for any transfer of the same length, unless that has failed. */
     static final String OVERTAKEN = "(length > 0 and " + NEW_NAME
             + "n.length = agenda.length and +n.lane in ('SMALL', 'LARGE') and n.problem is null))";

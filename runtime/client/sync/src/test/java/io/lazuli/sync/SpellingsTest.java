@@ -81,6 +81,51 @@ class SpellingsTest {
         }
 
         @Test
+        void aFileOutlivesARenameThatIsTakenBackWhileAnotherDeviceFinishesIt() throws Exception {
+            takeBackAHalfDoneRename();
+            laptop.settle();
+            assertAllBecome(Map.of("reports/q1", "reports/q1"));
+        }
+
+        @Test
+        void soItDoesWhenTheContainerIsListedAnew() throws Exception {
+            takeBackAHalfDoneRename();
+            laptop.settle();
+            cloud.expireCursors();
+            assertAllBecome(Map.of("reports/q1", "reports/q1"));
+        }
+
+        @Test
+        void soItDoesWhenBothDevicesDeleteASpellingAtOnce() throws Exception {
+            takeBackAHalfDoneRename();
+            desk.hook = at("delete", laptop::settle);
+            desk.settle();
+            assertAllBecome(Map.of("reports/q1", "reports/q1"));
+        }
+
+        @Test
+        void theOtherDeviceWinsIfTheCloudRefusesToDeleteItsSpelling() throws Exception {
+            takeBackAHalfDoneRename();
+            MemoryCloud.Hook finishing = at("delete", laptop::settle);
+            desk.hook = (request, name) -> {
+                finishing.at(request, name);
+                refusing("delete", "Reports/q1", Reason.REFUSED).at(request, name);
+            };
+            assertAllBecome(Map.of("Reports/q1", "reports/q1"));
+        }
+
+        /** The container has both spellings. The desk is about to delete the new one, and the laptop the old one. */
+        private void takeBackAHalfDoneRename() throws Exception {
+            cloud.moves = false;
+            share("reports/q1");
+            desk.rename("reports", "Reports").hook = refusing("delete", "reports/q1", Reason.REFUSED);
+            desk.once();
+            assertEquals(Set.of("Reports/q1", "reports/q1"), cloud.texts().keySet());
+            desk.rename("Reports", "reports").hook = (request, name) -> {};
+            laptop.rename("reports", "Reports");
+        }
+
+        @Test
         void ofTwinsInTheContainerTheOlderIsCarried() throws Exception {
             List.of("caf\u00e9", "cafe\u0301", "b/1", "B/2", "b/3", "X", "x").forEach(name -> cloud.put(name, name));
             assertEquals(List.of("B/2", "cafe\u0301", "x"), paths(desk.once()));
