@@ -107,10 +107,11 @@ final class DeletionGuard {
         database.run("update agenda set lane = 'UNJUDGED' where " + ASKED);
     }
 
-    void judge(long now) {
+    /** Returns whether it has cleared any deletion. */
+    boolean judge(long now) {
         boolean quiet = firstNoted == 0 || now >= due();
         if (!quiet && now - Math.max(firstNoted, lastJudged) < MAX_WAIT_MILLIS) {
-            return;
+            return false;
         }
         lastJudged = now;
         firstNoted = quiet ? 0 : firstNoted;
@@ -124,12 +125,12 @@ final class DeletionGuard {
             if (quiet) {
                 throw ask();
             }
-            return;
+            return false;
         }
         if (count > 0) {
             recent.add(new Batch(now, count));
         }
-        database.run("update agenda set lane = 'CLEARED' where " + READY);
+        return database.run("update agenda set lane = 'CLEARED' where " + READY) > 0;
     }
 
     private Stopped ask() {

@@ -89,6 +89,12 @@ final class Planner {
 
     void plan(Job job) {
         String name = job.name();
+        if (isPutBack(job)) {
+            records.forgetBase(name);
+            queue.remove(name);
+            plan(decide(name));
+            return;
+        }
         switch (job.action()) {
             case NOTHING -> {
                 queue.remove(name);
@@ -110,6 +116,14 @@ final class Planner {
             case CHECK, SEND, SEND_ATTRIBUTES, SEND_FOLDER, FETCH, FETCH_FOLDER, YIELD,
                     DELETE_REMOTE, DELETE_LOCAL -> schedule(job);
         }
+    }
+
+    /** The file may be the agreed one, and its blob's deletion may have been carried out without a record. */
+    private boolean isPutBack(Job job) {
+        Entry entry = job.entry();
+        return job.fingerprint().filter(file -> entry.agreesWith(file) || entry.mayAgreeWith(file)).isPresent()
+                && queue.get(job.name()).filter(task -> task.action() == Action.DELETE_REMOTE && task.lane() == Lane.CLEARED)
+                        .isPresent();
     }
 
     void report(String name, String reason) {

@@ -145,7 +145,7 @@ final class Run implements Dispatcher.Folder {
             long now = SyncTiming.now();
             long next = SyncQueue.NEVER;
             if (!dispatcher.isBusy(Lane.SMALL, now) && connection.isCurrent()) {
-                guard.judge(now);
+                judgeDeletions(now);
                 next = guard.due();
             }
             next = Math.min(next, dispatcher.dispatch(now));
@@ -169,6 +169,13 @@ final class Run implements Dispatcher.Folder {
         }
     }
 
+    /** A deletion is committed as cleared before it begins, so that the next run knows of it after a crash. */
+    private void judgeDeletions(long now) throws IOException {
+        if (guard.judge(now)) {
+            commit();
+        }
+    }
+
     /** Nothing is under way. Returns whether that is the end: the changes confirm all own writes, and bring nothing new. */
     private boolean finishOnce(long next) throws IOException, RemoteException {
         mailbox.read(next == SyncQueue.NEVER ? 0 : next);
@@ -178,7 +185,7 @@ final class Run implements Dispatcher.Folder {
             return false;
         }
         checkMounts();
-        guard.judge(SyncTiming.now());
+        judgeDeletions(SyncTiming.now());
         if (queue.nextDue(Lane.CLEARED) != SyncQueue.NEVER) {
             return false;
         }

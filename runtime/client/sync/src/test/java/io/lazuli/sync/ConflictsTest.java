@@ -150,6 +150,31 @@ class ConflictsTest extends TwoDevices {
     }
 
     @Test
+    void aFileThatIsPutBackAfterACrashOutlivesItsUnrecordedDeletion() throws Exception {
+        share("docs/a", "b");
+        Path trash = Files.move(desk.root.resolve("docs"), dir.resolve("trash"));
+        desk.hook = at("after delete", () -> {
+            throw new Crash();
+        });
+        assertThrows(Crash.class, desk::once);
+        Files.move(trash, desk.root.resolve("docs"));
+        assertAllBecome(Map.of("docs/a", "docs/a", "b", "b"));
+    }
+
+    @Test
+    void aFileThatIsPutBackOutlivesADeletionWhoseAnswerIsLost() throws Exception {
+        share("docs/a", "b");
+        Path trash = Files.move(desk.root.resolve("docs"), dir.resolve("trash"));
+        desk.hook = (request, name) -> {
+            if (request.equals("after delete") && Files.exists(trash)) {
+                take(() -> Files.move(trash, desk.root.resolve("docs")));
+                throw new RemoteException(RemoteException.Reason.UNREACHABLE, "no answer");
+            }
+        };
+        assertAllBecome(Map.of("docs/a", "docs/a", "b", "b"));
+    }
+
+    @Test
     void aCrashBeforeAnyStepOfAConflictLosesNeitherSide() throws Exception {
         for (int step = 0; step < 8; step++) {
             String name = "file" + step;
