@@ -6,6 +6,7 @@ import io.lazuli.fabric.api.UpdateService.Change;
 import io.lazuli.fabric.deployment.BuildLedger;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.kernel.config.ShellQuoting;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -44,7 +45,7 @@ final class IneffectiveSettings {
                                 + " run this in the application's folder:\n  " + deploy
                         : "builds get a value of their own for " + name + ", which stays as it is. To use the roles' value, it"
                                 + " needs a new build; run this in the application's folder:\n  " + deploy + " --build-set "
-                                + ShellWords.quote(name)).toList();
+                                + ShellQuoting.quoteIfNeeded(name)).toList();
     }
 
     /** The names of the secrets whose new values reach the package only by a build. */

@@ -6,6 +6,7 @@ import io.lazuli.host.Isolation;
 import io.lazuli.host.VolumeMount;
 import io.lazuli.host.unsaved.UnsavedPath;
 import io.lazuli.host.unsaved.UnsavedSearch;
+import io.lazuli.kernel.config.ShellQuoting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -86,6 +87,6 @@ final class LossAdvice {
         for (int number = 2; !takenNames.add(name); number++) {
             name = stem + "-" + number;
         }
-        return ShellWords.quote((onlyRole ? "" : role + ".") + name + (name.equals(path) ? "" : "=" + path));
+        return ShellQuoting.quoteIfNeeded((onlyRole ? "" : role + ".") + name + (name.equals(path) ? "" : "=" + path));
     }
 }

@@ -4,6 +4,7 @@ import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.config.Secrets;
+import io.lazuli.kernel.config.ShellQuoting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ final class RemovedRoles {
         if (secret || UNPRINTABLE.matcher(value).find()) {
             withheld.add(flag + key);
         } else {
-            arguments.add(flag + ShellWords.quote(key + "=" + value));
+            arguments.add(flag + ShellQuoting.quoteIfNeeded(key + "=" + value));
         }
     }
 

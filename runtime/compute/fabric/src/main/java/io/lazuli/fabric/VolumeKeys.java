@@ -9,6 +9,7 @@ import io.lazuli.host.VolumeMount;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.RoleManifest;
 import io.lazuli.host.packages.VolumeConf;
+import io.lazuli.kernel.config.ShellQuoting;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,8 @@ final class VolumeKeys {
 
     /** The flag that puts a volume at this path, for a shell. */
     static String flag(String role, String volume, String path) {
-        return "--volume " + ShellWords.quote(role + "." + volume + (path.matches("(?s).*[:=].*") ? ",path=" : "=") + path);
+        return "--volume "
+                + ShellQuoting.quoteIfNeeded(role + "." + volume + (path.matches("(?s).*[:=].*") ? ",path=" : "=") + path);
     }
 
     static String exactSize(long bytes) {

@@ -1,6 +1,7 @@
 package io.lazuli.packing.recipe;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.kernel.config.ShellQuoting;
 import io.lazuli.packing.PackingException;
 import java.io.IOException;
 import java.util.List;
@@ -55,7 +56,7 @@ final class PythonRecipe {
         List<String> packages = source.tree().list(folder).stream()
                 .filter(name -> name.matches("\\w+") && source.hasAny(folder + name + "/wsgi.py")).toList();
         return packages.size() != 1 ? ""
-                : GUNICORN + (folder.isEmpty() ? "" : "--chdir " + ScriptText.quote(folder) + " ") + packages.getFirst()
+                : GUNICORN + (folder.isEmpty() ? "" : "--chdir " + ShellQuoting.quote(folder) + " ") + packages.getFirst()
                         + ".wsgi";
     }
 

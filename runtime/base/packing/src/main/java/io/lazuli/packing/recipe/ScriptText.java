@@ -1,5 +1,6 @@
 package io.lazuli.packing.recipe;
 
+import io.lazuli.kernel.config.ShellQuoting;
 import io.lazuli.packing.PackingException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,17 +26,13 @@ final class ScriptText {
             variables.putAll(recipe.arguments());
             script.append(resource(recipe.name() + ".sh"));
         }
-        variables.forEach((name, value) -> script.append(name).append('=').append(quote(value)).append('\n'));
+        variables.forEach((name, value) -> script.append(name).append('=').append(ShellQuoting.quote(value)).append('\n'));
         String text = script + resource("build.sh");
         if (text.contains("\0") || text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
             throw new PackingException("the build command or the list of libraries has a NUL, or makes a script of more than "
                     + (MAX_BYTES >> 10) + " KiB");
         }
         return text;
-    }
-
-    static String quote(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
     }
 
     static String resource(String name) throws IOException {

@@ -1,5 +1,6 @@
 package io.lazuli.cli.certs;
 
+import io.lazuli.kernel.config.ShellQuoting;
 import io.lazuli.net.certificate.CaDirectory;
 import io.lazuli.net.certificate.Issuer;
 import io.lazuli.net.certificate.Pem;
@@ -66,13 +67,8 @@ final class TrustCommand extends CaCommand {
                   Safari    security add-trusted-cert -p ssl %1$s
                   lazuli    lazuli context add NAME --endpoint https://HOST:10080 --ca %1$s
 
-                Roles trust it already.""".formatted(quoted(pathOnClient), permitted.isEmpty()
+                Roles trust it already.""".formatted(ShellQuoting.quoteIfNeeded(pathOnClient), permitted.isEmpty()
                         ? "It has no constraints, so its key can vouch for any name."
                         : "It vouches only for " + String.join(", ", permitted) + ".", opening));
-    }
-
-    /** For a shell. */
-    private static String quoted(String path) {
-        return path.matches("[A-Za-z0-9_./-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
     }
 }

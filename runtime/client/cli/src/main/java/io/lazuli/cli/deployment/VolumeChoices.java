@@ -1,5 +1,7 @@
 package io.lazuli.cli.deployment;
 
+import static io.lazuli.kernel.config.ShellQuoting.quoteIfNeeded;
+
 import io.lazuli.kernel.config.Secrets;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +34,7 @@ final class VolumeChoices {
                 before.add(masked(arguments.get(at - 1), arguments.get(at)));
             } else {
                 before.add(joined.matches()
-                        ? joined.group(1) + masked(joined.group(1), joined.group(2)) : quoted(arguments.get(at)));
+                        ? joined.group(1) + masked(joined.group(1), joined.group(2)) : quoteIfNeeded(arguments.get(at)));
             }
         }
         StringBuilder after = new StringBuilder();
@@ -41,7 +43,7 @@ final class VolumeChoices {
             String option = at > dashes && arguments.get(at - 1).startsWith("-") ? arguments.get(at - 1) : "";
             boolean secret = Secrets.isSecret(word.contains("=") ? word.substring(0, word.indexOf('=')) : "", word)
                     || Secrets.isSecret(option, "");
-            after.append(' ').append(secret ? PLACEHOLDER : quoted(word));
+            after.append(' ').append(secret ? PLACEHOLDER : quoteIfNeeded(word));
         }
         return CHOICE.matcher(refusal).replaceAll(choice ->
                 Matcher.quoteReplacement("  " + String.join(" ", before) + " " + choice.group(1) + after + choice.group(2)));
@@ -52,10 +54,6 @@ final class VolumeChoices {
             return PLACEHOLDER;
         }
         boolean shown = !value.contains("=") || (option.startsWith("--key") && !Secrets.isSecret(value, value));
-        return shown ? quoted(value) : quoted(value.substring(0, value.indexOf('=') + 1)) + PLACEHOLDER;
-    }
-
-    private static String quoted(String word) {
-        return word.matches("[\\w./:=@+,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return shown ? quoteIfNeeded(value) : quoteIfNeeded(value.substring(0, value.indexOf('=') + 1)) + PLACEHOLDER;
     }
 }

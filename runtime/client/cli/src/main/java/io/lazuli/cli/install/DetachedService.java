@@ -4,6 +4,7 @@ import io.lazuli.cli.local.NodeCommandLine;
 import io.lazuli.cli.local.NodeStopWait;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.config.ShellQuoting;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -81,7 +82,7 @@ final class DetachedService implements NodeService {
     }
 
     private String quotedCommandLine() {
-        return commandLine().stream().map(Programs::quoted).collect(Collectors.joining(" "));
+        return commandLine().stream().map(ShellQuoting::quoteIfNeeded).collect(Collectors.joining(" "));
     }
 
     /** The node's user gets none of root's variables, which may hold secrets, but for the options of its JVM. */

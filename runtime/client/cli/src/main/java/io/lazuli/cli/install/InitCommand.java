@@ -6,6 +6,7 @@ import io.lazuli.api.fleet.AuthorityApi;
 import io.lazuli.api.identity.UserApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.kernel.config.ShellQuoting;
 import io.lazuli.kernel.files.MasterKeyFile;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -108,7 +109,7 @@ public final class InitCommand extends NewNodeCommand {
 
                 Run this on the next machine within an hour. Keep it secret, because it is worth the whole cloud:
                   %slazuli join %s""".formatted(domain, node.name(), node.host(), advice(), masterKey,
-                String.join(" ", cloud.dnsNames()), cloud.hostsLine(address), sudo, Programs.quoted(browserCa), owner,
+                String.join(" ", cloud.dnsNames()), cloud.hostsLine(address), sudo, ShellQuoting.quoteIfNeeded(browserCa), owner,
                 cloud.consoleUrl(), link.orElse("(the password is set already)"), sudo, token));
     }
 }

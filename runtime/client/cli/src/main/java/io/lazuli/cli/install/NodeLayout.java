@@ -1,6 +1,7 @@
 package io.lazuli.cli.install;
 
 import io.lazuli.cli.local.InstalledNode;
+import io.lazuli.kernel.config.ShellQuoting;
 import java.nio.file.Path;
 
 /**
@@ -45,6 +46,7 @@ record NodeLayout(Path home, Path data, boolean system) {
 
     /** A command of Lazuli for this node, as a person types it. */
     String command(String words) {
-        return system ? "sudo lazuli " + words : "lazuli " + words + " --data " + Programs.quoted(home.getParent().toString());
+        return system ? "sudo lazuli " + words
+                : "lazuli " + words + " --data " + ShellQuoting.quoteIfNeeded(home.getParent().toString());
     }
 }

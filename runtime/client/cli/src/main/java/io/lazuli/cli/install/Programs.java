@@ -52,11 +52,6 @@ final class Programs {
         return execute(name, arguments).status() == 0;
     }
 
-    /** For a shell. */
-    static String quoted(String word) {
-        return word.matches("[A-Za-z0-9_./=:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
-    }
-
     private static Result execute(String name, Object... arguments) throws IOException {
         List<String> line = Stream.concat(Stream.of(require(name)), Stream.of(arguments).map(String::valueOf)).toList();
         Process process = new ProcessBuilder(line).directory(new File("/")).redirectErrorStream(true).start();

@@ -7,6 +7,7 @@ import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.local.LocalNode;
 import io.lazuli.cli.local.NodeConf;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.config.ShellQuoting;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,9 +34,8 @@ public final class NewCommand extends CloudCommand {
         Path distribution = Path.of(System.getProperty("lazuli.home", "."));
         String trial = new ProjectWriter(distribution, Path.of(System.getProperty("java.home")))
                 .write(project, kind, gateway());
-        String path = project.toString();
         console().print("Wrote a project with a role of kind " + kind + ". Run it:\n");
-        console().print("  cd " + (path.matches("[\\w./-]+") ? path : "'" + path.replace("'", "'\\''") + "'"));
+        console().print("  cd " + ShellQuoting.quoteIfNeeded(project.toString()));
         console().print("  lazuli dev\n\nThen, in another terminal:\n\n" + trial.indent(2).stripTrailing());
         return 0;
     }

@@ -8,6 +8,7 @@ import io.lazuli.cli.context.StorageLogin;
 import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
+import io.lazuli.kernel.config.ShellQuoting;
 import io.lazuli.sync.RemoteException;
 import io.lazuli.sync.remote.Connection;
 import io.lazuli.sync.remote.Link;
@@ -145,7 +146,6 @@ abstract class FolderCommand extends CloudCommand {
 
     /** As a word of a command that the user may paste into a shell. */
     static String quoted(Object word) {
-        String text = oneLine(word.toString());
-        return text.matches("[\\w./:=@+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+        return ShellQuoting.quoteIfNeeded(oneLine(word.toString()));
     }
 }

@@ -1,6 +1,7 @@
 package io.lazuli.host.container;
 
 import io.lazuli.host.StartFailure;
+import io.lazuli.kernel.config.ShellQuoting;
 import io.lazuli.kernel.ids.SystemTool;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -47,7 +48,7 @@ final class ContainerShell implements AutoCloseable {
         if (word.toString().contains("\0")) {
             throw new StartFailure(StartFailure.Kind.LASTING, "a path or name has the character NUL");
         }
-        return "'" + word.toString().replace("'", "'\\''") + "'";
+        return ShellQuoting.quote(word.toString());
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.lazuli.host.program;
 
 import static io.lazuli.host.packages.ProgramCommand.expand;
+import static io.lazuli.kernel.config.ShellQuoting.quote;
 
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.StartFailure;
@@ -201,10 +202,6 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
                 + "exec env -S " + quote(byEnv.toString()) + " \"$@\"" + redirection + "\nfi\n"
                 + (hasSecrets ? "echo 'secret settings need a program env that knows -S; install GNU coreutils'; exit 126"
                         : "exec env -i " + byShell + " \"$@\"" + redirection) + "\n}\n";
-    }
-
-    static String quote(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
     }
 
     /** As one line of an argument file. */

@@ -1,5 +1,7 @@
 package io.lazuli.host.program;
 
+import static io.lazuli.kernel.config.ShellQuoting.quote;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +52,8 @@ record Overlay(Path tree, Path directory, Path scratch, Map<Path, Path> binds) {
 
     /** The words that run the command after them in the overlay. */
     List<String> prefix() {
-        String mount = binds.entrySet().stream().map(bind -> "mount -n --bind " + Launch.quote(bind.getValue().toString()) + " "
-                + Launch.quote(bind.getKey().toString()) + " && ").collect(Collectors.joining("", MOUNT, "exec \"$@\""));
+        String mount = binds.entrySet().stream().map(bind -> "mount -n --bind " + quote(bind.getValue().toString()) + " "
+                + quote(bind.getKey().toString()) + " && ").collect(Collectors.joining("", MOUNT, "exec \"$@\""));
         return List.of("/bin/sh", "-c", UNSHARE, NAME, mount, tree.toString(), directory.toString(), scratch.toString());
     }
 }

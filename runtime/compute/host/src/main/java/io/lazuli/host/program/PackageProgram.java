@@ -1,5 +1,7 @@
 package io.lazuli.host.program;
 
+import static io.lazuli.kernel.config.ShellQuoting.quote;
+
 import ch.qos.logback.core.Context;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.code.CodeSpec;
@@ -137,7 +139,7 @@ final class PackageProgram implements Program {
                 launch = new Launch(command.getFirst(), command.subList(1, command.size()), own.environment());
                 launch = hasProfile(files) ? launch.afterProfile(launch.program(), visible(files, sandbox)) : launch;
             }
-            String script = "cd " + Launch.quote(files.directory().toString()) + " &&\n"
+            String script = "cd " + quote(files.directory().toString()) + " &&\n"
                     + launch.withVariables(session.variables()).sessionScript(hasSecrets());
             if (sandbox.isPresent()) {
                 return PackageEntry.intoSandbox(sandbox.get(), session.calls(), script);

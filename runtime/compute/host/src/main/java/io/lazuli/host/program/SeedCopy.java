@@ -1,5 +1,7 @@
 package io.lazuli.host.program;
 
+import static io.lazuli.kernel.config.ShellQuoting.quote;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -43,8 +45,8 @@ final class SeedCopy {
     static boolean copy(Path top, Optional<Overlay> overlay, String path, Path volume, BooleanSupplier cancelled)
             throws IOException {
         try (ProcessGroup group = new ProcessGroup(Machine.THIS, top, Optional.empty(), overlay)) {
-            group.run("{ nothing=" + NOTHING_THERE + " path=" + Launch.quote(path) + " volume="
-                    + Launch.quote(volume.toAbsolutePath().toString()) + "\n" + SCRIPT + "}\n");
+            group.run("{ nothing=" + NOTHING_THERE + " path=" + quote(path) + " volume="
+                    + quote(volume.toAbsolutePath().toString()) + "\n" + SCRIPT + "}\n");
             while (!group.leader().waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                 if (cancelled.getAsBoolean() || group.output().available() > MAX_COMPLAINT_BYTES) {
                     group.kill();

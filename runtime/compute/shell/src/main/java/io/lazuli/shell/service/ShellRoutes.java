@@ -11,6 +11,7 @@ import io.lazuli.fabric.routes.JobRoutes;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.session.Terminal;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.config.ShellQuoting;
 import io.lazuli.shell.session.ShellRequest;
 import io.lazuli.shell.session.ShellTarget;
 import java.util.Optional;
@@ -18,7 +19,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -29,7 +29,6 @@ import java.util.stream.Collectors;
 public record ShellRoutes(
         FabricService fabric, FormatLevel level, BiFunction<ShellTarget, Optional<Terminal>, CompletionStage<Duplex>> relays) {
 
-    private static final Pattern PLAIN_WORD = Pattern.compile("[\\w@%+=:,./-]+");
 
     public void addTo(Routes routes) {
         routes.serveWebSocket(ShellApi.RUN, this::run);
@@ -67,14 +66,10 @@ public record ShellRoutes(
         invocation.problem().ifPresent(problem -> {
             throw ApiException.invalid(problem);
         });
-        call.note(invocation.command().stream().map(ShellRoutes::quoted).collect(Collectors.joining(" ")));
+        call.note(invocation.command().stream().map(ShellQuoting::quoteIfNeeded).collect(Collectors.joining(" ")));
         if (!level.hasReached(FormatLevel.BUILDS)) {
             throw ApiException.nodesTooOld("interactive commands", FormatLevel.BUILDS);
         }
-    }
-
-    private static String quoted(String word) {
-        return PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     private static Optional<Terminal> terminal(ShellApi.Invocation invocation) {
