@@ -1,8 +1,9 @@
 package io.lazuli.fabric;
 
+import static io.lazuli.fabric.DeployablePackage.explained;
 import static io.lazuli.fabric.FabricActors.answering;
+import static io.lazuli.fabric.FabricActors.found;
 
-import io.lazuli.api.Permission;
 import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.fabric.api.BuildChange;
 import io.lazuli.fabric.api.BuildInputs;
@@ -62,7 +63,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes the next version of a deployment from a package and overrides, and hands it to the deployment's entity. Keeps no
+ * Checks the next version of a deployment, which {@link VersionPreparer} makes, and hands it to the deployment's entity. Keeps no
  * state: until the entity has stored the update nothing has changed, and afterwards the controller carries it out.
  */
 final class ClusterUpdateService implements UpdateService {
@@ -70,12 +71,12 @@ final class ClusterUpdateService implements UpdateService {
     private final FabricActors actors;
     private final FabricSettings settings;
     private final PackageSource packages;
-    private final SecretValues secrets;
     private final DatabaseBinder databases;
     private final JobService jobs;
     private final ImageAccess images;
     private final VolumeChecks volumes;
     private final VolumePathChecks volumePaths;
+    private final VersionPreparer preparer;
     private final DeploymentBuilds builds;
 
     ClusterUpdateService(FabricActors actors, FabricSettings settings, PackageSource packages, SecretValues secrets,
@@ -85,8 +86,8 @@ final class ClusterUpdateService implements UpdateService {
         this.jobs = jobs;
         this.volumes = new VolumeChecks(actors);
         this.volumePaths = new VolumePathChecks(actors, packages);
+        this.preparer = new VersionPreparer(actors, settings, packages, secrets, volumePaths);
         this.builds = new DeploymentBuilds(actors, secrets);
-        this.secrets = secrets;
         this.actors = actors;
         this.settings = settings;
         this.packages = packages;
@@ -126,7 +127,8 @@ final class ClusterUpdateService implements UpdateService {
 
     private CompletionStage<Accepted> create(String name, String digest, Change change) {
         DeploymentState absent = DeploymentState.absent(name);
-        return prepare(absent, Cause.DEPLOY, digest, Overrides.NONE, change).thenCompose(checked -> admitImages(absent, checked))
+        return preparer.prepare(absent, Cause.DEPLOY, digest, Overrides.NONE, change)
+                .thenCompose(checked -> admitImages(absent, checked))
                 .thenCompose(checked -> preflight(absent, Cause.DEPLOY, checked, change)
                         .thenCompose(warnings -> databases.bind(absent, Cause.DEPLOY, checked, change.createDatabases())
                                 .thenCompose(bound -> actors
@@ -138,7 +140,7 @@ final class ClusterUpdateService implements UpdateService {
 
     @Override
     public CompletionStage<String> nameOf(String packageDigest) {
-        return FabricAsking.answering(() -> manifest(packageDigest).thenApply(PackageManifest::name));
+        return FabricAsking.answering(() -> preparer.manifest(packageDigest).thenApply(PackageManifest::name));
     }
 
     @Override
@@ -183,7 +185,7 @@ final class ClusterUpdateService implements UpdateService {
     }
 
     private VersionSwitches switches() {
-        return new VersionSwitches(this, actors, volumes, databases);
+        return new VersionSwitches(this, preparer, actors, volumes, databases);
     }
 
     @Override
@@ -224,8 +226,8 @@ final class ClusterUpdateService implements UpdateService {
 
     @Override
     public CompletionStage<List<Difference>> diff(String name, String packageDigest, Change change) {
-        return withState(name, state -> currentOverrides(state)
-                .thenCompose(current -> prepare(state, Cause.DEPLOY, packageDigest, current, change))
+        return withState(name, state -> preparer.currentOverrides(state)
+                .thenCompose(current -> preparer.prepare(state, Cause.DEPLOY, packageDigest, current, change))
                 .thenApply(checked -> RoleValues.differences(state.latest().spec(), checked.spec())));
     }
 
@@ -236,8 +238,8 @@ final class ClusterUpdateService implements UpdateService {
             if (state.desiredCopies().stream().noneMatch(copy -> copy.spec().isolation() == Isolation.PROCESS)) {
                 return CompletableFuture.completedStage(ConfigApi.Losses.NONE);
             }
-            return currentOverrides(state).thenCompose(current ->
-                    prepare(state, cause, packageDigest.orElse(state.packageDigest()), current, change)
+            return preparer.currentOverrides(state).thenCompose(current ->
+                    preparer.prepare(state, cause, packageDigest.orElse(state.packageDigest()), current, change)
                             .thenCombine(databases.of(state),
                                     (checked, own) -> checked.withDatabases(DatabasePins.newest(checked.databases(), own)))
                             .thenApply(pinned -> new DeploymentRequest.StartUpdate(
@@ -264,7 +266,8 @@ final class ClusterUpdateService implements UpdateService {
     public CompletionStage<Config> config(String name) {
         return answering(name, () -> actors.existing(actors.deadlineNanos(), name).thenCompose(state -> {
             Version current = state.latest();
-            return currentOverrides(state).thenCombine(newest(actors.projectOf(state), current.overrides().secretRefs()),
+            return preparer.currentOverrides(state).thenCombine(
+                    preparer.newest(actors.projectOf(state), current.overrides().secretRefs()),
                     (overrides, newest) -> new Config(
                             current.number(), AppliedSettings.list(current.roles(), overrides), newest, overrides.keys(),
                             current.roles().stream().filter(role -> !role.ownVolumes().isEmpty())
@@ -299,7 +302,7 @@ final class ClusterUpdateService implements UpdateService {
 
     @Override
     public CompletionStage<Roll> followSecrets(String name) {
-        return anyState(name).thenCompose(state -> newest(actors.projectOf(state), SecretPins.use(state).running())
+        return anyState(name).thenCompose(state -> preparer.newest(actors.projectOf(state), SecretPins.use(state).running())
                 .thenCompose(newest -> SecretPins.standing(state, newest)
                         .map(CompletableFuture::completedStage).orElseGet(() -> roll(state))));
     }
@@ -345,8 +348,8 @@ final class ClusterUpdateService implements UpdateService {
         Map<String, SecretRef> wanted = new HashMap<>();
         names.forEach((key, secret) -> wanted.put(key, new SecretRef(secret, Overrides.UNPINNED)));
         Change change = new Change("", Overrides.ofSecrets(Map.of(role, wanted)), Set.of(), false, UpdatePolicy.DEFAULT);
-        return withState(name, state -> currentOverrides(state)
-                .thenCompose(current -> prepare(state, Cause.SET, state.packageDigest(), current, change))
+        return withState(name, state -> preparer.currentOverrides(state)
+                .thenCompose(current -> preparer.prepare(state, Cause.SET, state.packageDigest(), current, change))
                 .thenApply(checked -> names.keySet().stream()
                         .collect(Collectors.toMap(key -> key, checked.overrides().secrets().get(role)::get))));
     }
@@ -366,7 +369,8 @@ final class ClusterUpdateService implements UpdateService {
     CompletionStage<Accepted> start(
             DeploymentState state, Cause cause, String digest, UnaryOperator<Overrides> basis, Change change, int dataOfVersion) {
         List<RoleSpec> before = state.latest().roles();
-        return currentOverrides(state).thenCompose(current -> prepare(state, cause, digest, basis.apply(current), change)
+        return preparer.currentOverrides(state).thenCompose(current -> preparer
+                .prepare(state, cause, digest, basis.apply(current), change)
                 .thenCompose(checked -> checkHiddenSite(state, cause, checked))
                 .thenCompose(checked -> admitImages(state, checked))
                 .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature())
@@ -388,7 +392,8 @@ final class ClusterUpdateService implements UpdateService {
         if (cause != Cause.DEPLOY || !HiddenSiteCheck.applies(state.latest().spec(), checked.roles())) {
             return CompletableFuture.completedStage(checked);
         }
-        return manifest(state.packageDigest()).thenCompose(packaged -> explained(packages.roleFiles(state.packageDigest()))
+        String current = state.packageDigest();
+        return preparer.manifest(current).thenCompose(packaged -> explained(packages.roleFiles(current))
                 .thenCombine(explained(packages.roleFiles(checked.digest())), (currentFiles, nextFiles) -> {
                     HiddenSiteCheck.check(state.name(), packaged.roles(), currentFiles, checked.roles(), nextFiles);
                     return checked;
@@ -402,7 +407,7 @@ final class ClusterUpdateService implements UpdateService {
         if (checked.overrides().keys().isEmpty() || cause == Cause.ROLLBACK || checked.digest().equals(state.packageDigest())) {
             return CompletableFuture.completedStage(opened);
         }
-        return manifest(checked.digest()).thenApply(packaged -> Stream.concat(opened.stream(),
+        return preparer.manifest(checked.digest()).thenApply(packaged -> Stream.concat(opened.stream(),
                 new SignInChanges(RoleValues.roles(packaged, Overrides.NONE), checked.roles()).clauses().map(clause ->
                         "unlike in the package, " + clause + ", by keys that are set by hand; 'lazuli config' shows them"))
                 .toList());
@@ -488,96 +493,15 @@ final class ClusterUpdateService implements UpdateService {
                 entry.requestIds().getFirst().equals(change.requestId()) ? Effect.UPDATING : Effect.CANCELLING, entry.version()));
     }
 
-    CompletionStage<Overrides> currentOverrides(DeploymentState state) {
-        VersionSpec current = state.current().spec();
-        return current.overrides().complete() ? CompletableFuture.completedStage(current.overrides())
-                : manifest(current.packageDigest()).thenApply(manifest -> RoleValues.inferred(current, manifest));
-    }
-
-    CompletionStage<DeployablePackage> prepare(
-            DeploymentState state, Cause cause, String digest, Overrides earlier, Change change) {
-        return manifest(digest).thenCompose(packaged -> (cause == Cause.ROLLBACK
-                ? CompletableFuture.completedStage(
-                        RoleValues.carriedOver(earlier, packaged, VolumeKeys.withRoles(change, earlier, packaged)))
-                : volumePaths.carriedOver(state, digest, packaged, earlier, change)).thenCompose(carried -> {
-            CompletionStage<PackageManifest> withKeys = carried.keys().isEmpty()
-                    ? CompletableFuture.completedStage(packaged) : explained(packages.manifest(digest, carried.keys()));
-            return withKeys.thenCompose(manifest -> {
-                Overrides kept = DatabasePins.keepingLogins(state.latest().databases(),
-                        RoleSpec.databasesOf(RoleValues.roles(manifest, Overrides.NONE)), change.overrides());
-                if (!kept.values().isEmpty()) {
-                    return prepare(state, cause, digest, earlier, change.with(kept));
-                }
-                Overrides next = RoleValues.yieldedToNewRules(carried, state.latest(), manifest, change)
-                        .and(ProcfileCounts.kept(state.latest(), manifest, cause, change))
-                        .and(cause == Cause.ROLLBACK ? RoleValues.countsOfLostRules(state.current(), manifest) : Overrides.NONE);
-                // Checked first, so that no more secrets are looked up than a deployment may have.
-                DeployablePackage checked = DeployablePackage.of(state.name(), digest, manifest, next, settings);
-                return next.secrets().isEmpty() ? CompletableFuture.completedStage(checked)
-                        : actors.reached(checked.formatLevel(), checked.feature())
-                                .thenCompose(level -> pinned(state, cause, next, change))
-                                .thenApply(pinned -> DeployablePackage.of(state.name(), digest, manifest, pinned, settings));
-            });
-        })).thenCompose(checked -> cause == Cause.ROLLBACK ? CompletableFuture.completedStage(checked)
-                : volumePaths.keysBelowApp(state, checked.roles()).thenCompose(keys -> keys.values().isEmpty()
-                        ? admitPolicies(state, checked) : prepare(state, cause, digest, earlier, change.with(keys))));
-    }
-
-    private CompletionStage<DeployablePackage> admitPolicies(DeploymentState state, DeployablePackage checked) {
-        PolicyAdmission admission =
-                new PolicyAdmission(state.current().webRoles(state.name(), state.tenancy()), checked.webRoles(state.name()));
-        admission.check(settings);
-        return found(admission.newPages(), page -> explained(packages.page(page)).thenApply(content -> Optional.empty()))
-                .thenApply(readable -> checked);
-    }
-
-    private CompletionStage<Overrides> pinned(DeploymentState state, Cause cause, Overrides next, Change change) {
-        String project = actors.projectOf(state);
-        if (!actors.requester().caller().mayInProject(Permission.OPERATE, project)) {
-            SecretPins.requireInUse(state, next, project);
-        }
-        Set<String> named = change.overrides().secretRefs().stream().map(SecretRef::name).collect(Collectors.toSet());
-        List<SecretRef> mayStay = next.secretRefs().stream()
-                .filter(secret -> (cause == Cause.SET || cause == Cause.ROLLBACK) && !named.contains(secret.name())).toList();
-        return stored(project, mayStay).thenCombine(
-                newest(project, next.secretRefs()), (stored, newest) -> SecretPins.pinned(next, stored, newest, project));
-    }
-
     /** Fails if the instances of a stopped deployment could not start, as after a restore without secrets or databases. */
     CompletionStage<Void> requireSupplies(String name) {
         return anyState(name).thenCompose(state -> {
             Set<SecretRef> used = state.stopped() ? state.current().overrides().secretRefs() : Set.of();
             String project = actors.projectOf(state);
-            return stored(project, List.copyOf(used)).thenAcceptBoth(
-                    newest(project, used), (stored, newest) -> SecretPins.requireValues(name, used, stored, newest))
+            return preparer.stored(project, List.copyOf(used)).thenAcceptBoth(
+                    preparer.newest(project, used), (stored, newest) -> SecretPins.requireValues(name, used, stored, newest))
                     .thenCompose(checked -> databases.requireAll(state));
         });
-    }
-
-    /** Those that have their value. */
-    private CompletionStage<Set<SecretRef>> stored(String project, List<SecretRef> used) {
-        return found(used, secret -> secrets.has(project, secret.name(), secret.version())
-                .thenApply(has -> Optional.of(secret).filter(any -> has))).thenApply(Map::keySet);
-    }
-
-    private CompletionStage<Map<String, Integer>> newest(String project, Set<SecretRef> used) {
-        return found(used.stream().map(SecretRef::name).distinct().toList(), name -> secrets.newest(project, name));
-    }
-
-    /** Looks up one key after the other. */
-    static <K, V> CompletionStage<Map<K, V>> found(List<K> keys, Function<K, CompletionStage<Optional<V>>> lookUp) {
-        CompletionStage<Map<K, V>> all = CompletableFuture.completedStage(new HashMap<>());
-        for (K key : keys) {
-            all = all.thenCompose(known -> lookUp.apply(key).thenApply(value -> {
-                value.ifPresent(present -> known.put(key, present));
-                return known;
-            }));
-        }
-        return all;
-    }
-
-    private CompletionStage<PackageManifest> manifest(String digest) {
-        return explained(packages.manifest(digest));
     }
 
     private CompletionStage<Void> keep(String digest) {
@@ -586,10 +510,6 @@ final class ClusterUpdateService implements UpdateService {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "no package " + digest + " is stored; send it first");
             }
         });
-    }
-
-    static <T> CompletionStage<T> explained(CompletionStage<T> reading) {
-        return reading.exceptionallyCompose(failure -> CompletableFuture.failedStage(DeployablePackage.unreadable(failure)));
     }
 
     /** A request that is repeated gets its first answer. */

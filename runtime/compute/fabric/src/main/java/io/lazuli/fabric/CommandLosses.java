@@ -44,7 +44,7 @@ record CommandLosses(FabricActors actors, VersionSwitches switches, int maxInsta
                 replyTo -> new Controller.ListInstances(Optional.empty(), replyTo)).thenCompose(listed -> {
                     Set<InstanceKey> moving = listed.instances().stream().filter(info -> info.node().equals(Optional.of(node)))
                             .map(InstanceInfo::key).collect(Collectors.toSet());
-                    return ClusterUpdateService.found(moving.stream().map(InstanceKey::deployment).distinct().toList(),
+                    return FabricActors.found(moving.stream().map(InstanceKey::deployment).distinct().toList(),
                             name -> actors.askDeployment(actors.deadlineNanos(), name, new DeploymentRequest.Get())
                                     .thenApply(Optional::of))
                             .thenCompose(states -> ofInstances(List.copyOf(states.values()), moving, quick));

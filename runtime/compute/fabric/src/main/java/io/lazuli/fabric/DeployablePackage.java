@@ -49,6 +49,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -117,6 +119,10 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
         return Failures.cause(failure) instanceof InvalidPackageException invalid
                 ? new FabricException(code(invalid.code()), invalid.getMessage(), invalid)
                 : new FabricException(FabricErrorCode.UNAVAILABLE, "the package could not be read: " + FabricAsking.rootMessage(failure), failure);
+    }
+
+    static <T> CompletionStage<T> explained(CompletionStage<T> reading) {
+        return reading.exceptionallyCompose(failure -> CompletableFuture.failedStage(unreadable(failure)));
     }
 
     VersionSpec spec() {

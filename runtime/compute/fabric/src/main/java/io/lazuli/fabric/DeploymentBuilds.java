@@ -79,7 +79,7 @@ record DeploymentBuilds(FabricActors actors, SecretValues secrets) {
     private CompletionStage<Map<String, SecretRef>> pinned(DeploymentState state, Map<String, Variable> variables) {
         String project = actors.projectOf(state);
         Map<String, String> names = textsOf(variables, Source.SECRET);
-        return ClusterUpdateService.found(List.copyOf(names.keySet()), key -> secrets.newest(project, names.get(key))
+        return FabricActors.found(List.copyOf(names.keySet()), key -> secrets.newest(project, names.get(key))
                 .thenApply(newest -> Optional.of(
                         new SecretRef(names.get(key), newest.orElseThrow(() -> SecretPins.notFound(project, names.get(key)))))));
     }

@@ -30,7 +30,9 @@ import io.lazuli.fabric.volume.VolumeShares;
 import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.CloudNames;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -125,6 +127,18 @@ final class FabricActors {
                     "the name of a deployment must have 1 to 63 characters: a-z, 0-9 and hyphens, none at its start or end"));
         }
         return FabricAsking.answering(work);
+    }
+
+    /** Looks up one key after the other. */
+    static <K, V> CompletionStage<Map<K, V>> found(List<K> keys, Function<K, CompletionStage<Optional<V>>> lookUp) {
+        CompletionStage<Map<K, V>> all = CompletableFuture.completedStage(new HashMap<>());
+        for (K key : keys) {
+            all = all.thenCompose(known -> lookUp.apply(key).thenApply(value -> {
+                value.ifPresent(present -> known.put(key, present));
+                return known;
+            }));
+        }
+        return all;
     }
 
     long deadlineNanos() {

@@ -30,7 +30,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /** Switches to a version that a deployment has or had: by a rollback, by a swap, or by cancelling an update. Keeps no state. */
-record VersionSwitches(ClusterUpdateService updates, FabricActors actors, VolumeChecks volumes, DatabaseBinder databases) {
+record VersionSwitches(ClusterUpdateService updates, VersionPreparer preparer, FabricActors actors, VolumeChecks volumes,
+        DatabaseBinder databases) {
 
     CompletionStage<Accepted> rollBack(DeploymentState state, int version, Change change) {
         String name = state.name();
@@ -47,7 +48,7 @@ record VersionSwitches(ClusterUpdateService updates, FabricActors actors, Volume
             return cancel(state, change);
         }
         HistoryEntry earlier = earlier(state, version);
-        return updates.currentOverrides(state)
+        return preparer.currentOverrides(state)
                 .thenCompose(current -> returnTo(state, earlier, basis(state, earlier, current), change));
     }
 
@@ -58,12 +59,12 @@ record VersionSwitches(ClusterUpdateService updates, FabricActors actors, Volume
                     isRepeated(state, version) ? new DeploymentRequest.Get() : cancellation(state, change));
         }
         HistoryEntry earlier = earlier(state, version);
-        return updates.currentOverrides(state).thenCompose(current -> {
+        return preparer.currentOverrides(state).thenCompose(current -> {
             Overrides basis = basis(state, earlier, current);
-            return updates.prepare(state, Cause.ROLLBACK, earlier.packageDigest(), basis, change)
+            return preparer.prepare(state, Cause.ROLLBACK, earlier.packageDigest(), basis, change)
                     .thenApply(target -> basis.and(lostSignIns(state, target.roles(), change).keeping())
                             .and(new KeptVolumes(state.latest().roles(), target.roles()).keeping()))
-                    .thenCompose(overrides -> updates.prepare(state, Cause.ROLLBACK, earlier.packageDigest(), overrides, change))
+                    .thenCompose(overrides -> preparer.prepare(state, Cause.ROLLBACK, earlier.packageDigest(), overrides, change))
                     .thenCombine(databases.of(state),
                             (target, own) -> target.withDatabases(DatabasePins.newest(target.databases(), own)))
                     .thenApply(target -> new DeploymentRequest.StartUpdate(change.requestId(), state.revision(), Cause.ROLLBACK,
@@ -129,7 +130,7 @@ record VersionSwitches(ClusterUpdateService updates, FabricActors actors, Volume
     private CompletionStage<Accepted> returnTo(DeploymentState state, HistoryEntry earlier, Overrides basis, Change change) {
         String digest = earlier.packageDigest();
         int version = earlier.version();
-        return updates.prepare(state, Cause.ROLLBACK, digest, basis, change).thenCompose(target -> {
+        return preparer.prepare(state, Cause.ROLLBACK, digest, basis, change).thenCompose(target -> {
             SignInChanges lost = lostSignIns(state, target.roles(), change);
             KeptVolumes kept = new KeptVolumes(state.latest().roles(), target.roles());
             Overrides overrides = basis.and(lost.keeping()).and(kept.keeping());
@@ -153,7 +154,7 @@ record VersionSwitches(ClusterUpdateService updates, FabricActors actors, Volume
         Overrides overrides = staged.overrides().and(lost.keeping());
         BuildOrigin origin = cause == Cause.SET && staged.packageDigest().equals(state.packageDigest()) ? BuildOrigin.NONE
                 : state.versions().originOf(staged.number(), staged.packageDigest());
-        return updates.prepare(state, cause, staged.packageDigest(), overrides, change)
+        return preparer.prepare(state, cause, staged.packageDigest(), overrides, change)
                 .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature())
                         .thenCompose(level -> updates.preflight(state, cause, checked, change)))
                 .thenCompose(passed -> actors.change(state.name(), new DeploymentRequest.DiscardStaged()))

@@ -102,7 +102,7 @@ record VolumePathChecks(FabricActors actors, PackageSource packages) {
 
     private CompletionStage<PathKind> kindAt(DeployablePackage target, FileVolumes.Added volume) {
         return volume.isAmongPackageFiles()
-                ? ClusterUpdateService.explained(packages.kindAt(target.digest(), volume.mount().path()))
+                ? DeployablePackage.explained(packages.kindAt(target.digest(), volume.mount().path()))
                 : CompletableFuture.completedStage(PathKind.ABSENT);
     }
 
@@ -125,7 +125,7 @@ record VolumePathChecks(FabricActors actors, PackageSource packages) {
     }
 
     private CompletionStage<PackageManifest> manifest(DeployablePackage target) {
-        return ClusterUpdateService.explained(packages.manifest(target.digest()));
+        return DeployablePackage.explained(packages.manifest(target.digest()));
     }
 
     private static boolean hasImages(DeployablePackage target) {
