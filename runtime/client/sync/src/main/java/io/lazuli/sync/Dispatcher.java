@@ -228,6 +228,7 @@ final class Dispatcher {
     private void record(String name, Outcome outcome) {
         view.end(name, outcome.written(), SyncTiming.now());
         outcome.base().ifPresentOrElse(base -> records.setBase(name, base), () -> records.forgetBase(name));
+        outcome.base().ifPresent(base -> view.recordedBase(name));
         folder.recorded(name);
         outcome.event().ifPresent(reporter::tell);
     }

@@ -122,8 +122,7 @@ final class Planner {
     private boolean isPutBack(Job job) {
         Entry entry = job.entry();
         return job.fingerprint().filter(file -> entry.agreesWith(file) || entry.mayAgreeWith(file)).isPresent()
-                && queue.get(job.name()).filter(task -> task.action() == Action.DELETE_REMOTE && task.lane() == Lane.CLEARED)
-                        .isPresent();
+                && queue.mayHaveDeleted(job.name(), entry.remote().isEmpty());
     }
 
     void report(String name, String reason) {

@@ -3,7 +3,6 @@ package io.lazuli.sync;
 import io.lazuli.sync.Records.Fact;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,8 +14,8 @@ import java.util.function.Consumer;
  */
 final class RemoteView {
 
-    /** The entry {@code e} is the new spelling of a name whose deletion is unconfirmed. */
-    private static final String OLD_SPELLING_UNCONFIRMED =
+    /** The entry {@code e} was renamed from a name whose deletion is unconfirmed. */
+    private static final String SOURCE_UNCONFIRMED =
             "exists (select 1 from unconfirmed u where u.name = e.source and u.etag = '')";
     private static final String SPELLED_TWICE = "exists (select 1 from entries o where " + Records.SAME_FILE_OTHER_SPELLING + ")";
 
@@ -38,7 +37,7 @@ final class RemoteView {
     /** Nothing can confirm the unconfirmed writes any more, so their names are merged. */
     void forget() {
         records.unset(Fact.CURSOR);
-        records.forgetBases("select name from unconfirmed union select name from entries e where " + OLD_SPELLING_UNCONFIRMED);
+        records.forgetBases("select name from unconfirmed union select name from entries e where " + SOURCE_UNCONFIRMED);
         database.run("delete from unconfirmed");
         records.forgetRemote();
     }
@@ -60,6 +59,7 @@ final class RemoteView {
             records.setRemote(item);
             database.run("insert into unconfirmed (name, etag, made) values (?, ?, ?)", name, item.etag(), now);
             if (item.kind() == Remote.Kind.DELETED) {
+                // This deletion ends a rename by case. The changes tell the source only of a move, so it is noted here.
                 database.run("update entries set source = ?1 where name in (select o.name from entries e cross join entries o"
                         + " where e.name = ?1 and " + Records.SAME_FILE_OTHER_SPELLING + ")", name);
             }
@@ -76,7 +76,8 @@ final class RemoteView {
             } else if (!item.name().isEmpty()) {
                 Optional.ofNullable(shown.get(item.name())).ifPresent(etags -> etags.add(etag));
                 if (item.kind() == Remote.Kind.DELETED) {
-                    keepIfRenaming(item.name(), changed);
+                    dropRefusedDeletion(item.name(), changed);
+                    keepIfRenaming(item.name());
                 }
                 records.setRemote(item);
                 changed.accept(item.name());
@@ -90,21 +91,38 @@ final class RemoteView {
         }
     }
 
+    /** A job has given the name a base. Its blob may have been deleted while the job ran. */
+    void recordedBase(String name) {
+        if (records.get(name).remote().isEmpty()) {
+            keepIfRenaming(name);
+        }
+    }
+
     /**
      * Another device has deleted this blob. If the container had the file under two spellings, that device may rely on the one
-     * that this device deletes. So the name loses its base, and its file is sent again. But a deletion that the cloud has refused
-     * is given up instead, since the two devices would undo each other without end.
+     * that this device deletes. So the name loses its base, and its file is sent again.
      */
-    private void keepIfRenaming(String name, Consumer<String> changed) {
-        List<String> refused = database.all("select o.name from entries e cross join entries o cross join agenda a"
-                + " where e.name = ? and " + Records.SAME_FILE_OTHER_SPELLING
-                + " and a.name = o.name and +a.action = 'DELETE_REMOTE' and a.problem is not null",
-                row -> row.getString(1), name);
-        refused.forEach(records::forgetBase);
-        refused.forEach(changed);
-        String renaming = SPELLED_TWICE + " or " + OLD_SPELLING_UNCONFIRMED;
-        if (database.has("select 1 from entries e where name = ? and (" + renaming + ")", name)) {
+    private void keepIfRenaming(String name) {
+        if (database.has("select 1 from entries e where name = ? and " + SPELLED_TWICE, name)
+                || database.text("select source from entries e where name = ? and " + SOURCE_UNCONFIRMED, name)
+                        .filter(source -> SyncPaths.fold(source).equals(SyncPaths.fold(name))).isPresent()) {
             records.forgetBase(name);
+        }
+    }
+
+    /**
+     * Drops the deletion of another spelling that the cloud has refused, unless it is being retried. Sending the file again would
+     * make the two devices undo each other without end.
+     */
+    private void dropRefusedDeletion(String name, Consumer<String> changed) {
+        for (String other : database.all("select o.name from entries e cross join entries o cross join agenda a"
+                + " where e.name = ? and " + Records.SAME_FILE_OTHER_SPELLING + " and a.name = o.name"
+                + " and +a.action = 'DELETE_REMOTE' and a.problem is not null and a.unanswered = 0",
+                row -> row.getString(1), name)) {
+            if (!shown.containsKey(other)) {
+                records.forgetBase(other);
+                changed.accept(other);
+            }
         }
     }
 

@@ -154,6 +154,16 @@ final class SyncQueue {
         return database.has("select 1 from agenda where name = ? and +action = ?", name, action);
     }
 
+    /**
+     * Whether the deletion of this blob was allowed to begin, and may have had its effect. A refusal shows that it has had none.
+     *
+     * @param gone whether the changes have shown a deletion
+     */
+    boolean mayHaveDeleted(String name, boolean gone) {
+        return database.has("select 1 from agenda where name = ? and +action = 'DELETE_REMOTE' and +lane = 'CLEARED'"
+                + " and (? or unanswered = 1 or (failures > 0 and problem is null))", name, gone);
+    }
+
     boolean hasPending() {
         return database.has("select 1 from agenda where lane in ('SMALL', 'LARGE', 'UNJUDGED', 'CLEARED') and problem is null"
                 + " and not (lane = 'UNJUDGED' and " + HELD + ")");

@@ -175,6 +175,16 @@ class ConflictsTest extends TwoDevices {
     }
 
     @Test
+    void aNewFileAfterARefusedDeletionIsNoConflict() throws Exception {
+        share("a", "b");
+        Files.delete(desk.root.resolve("a"));
+        desk.hook = refusing("delete", "a", RemoteException.Reason.LEASED);
+        desk.once();
+        desk.write("a", "!");
+        assertAllBecome(Map.of("a", "!", "b", "b"));
+    }
+
+    @Test
     void aCrashBeforeAnyStepOfAConflictLosesNeitherSide() throws Exception {
         for (int step = 0; step < 8; step++) {
             String name = "file" + step;

@@ -1,6 +1,8 @@
 package io.lazuli.sync;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.sync.RemoteException.Reason;
 import java.nio.file.Files;
@@ -9,6 +11,9 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -112,6 +117,62 @@ class SpellingsTest {
                 refusing("delete", "Reports/q1", Reason.REFUSED).at(request, name);
             };
             assertAllBecome(Map.of("Reports/q1", "reports/q1"));
+        }
+
+        @Test
+        void aRefusedDeletionIsNotGivenUpWhileItIsRetried() throws Exception {
+            takeBackAHalfDoneRename();
+            AtomicInteger tries = new AtomicInteger();
+            CountDownLatch seen = new CountDownLatch(1);
+            desk.hook = (request, name) -> {
+                int number = request.equals("delete") ? tries.incrementAndGet() : 0;
+                if (number == 1) {
+                    throw new RemoteException(Reason.LEASED, "it is leased");
+                } else if (number == 2) {
+                    take(laptop::settle);
+                    take(() -> awaitChangesOnTheDesk(seen));
+                }
+            };
+            assertTheWatchingDeskSendsAgain("reports/q1", seen);
+        }
+
+        @Test
+        void aFileOutlivesTheDeletionOfItsNewSpellingDuringTheRename() throws Exception {
+            share("reports/q1");
+            CountDownLatch seen = new CountDownLatch(1);
+            desk.rename("reports", "Reports").hook = at("after copy", () -> {
+                cloud.remove("Reports/q1");
+                awaitChangesOnTheDesk(seen);
+            });
+            cloud.moves = false;
+            assertTheWatchingDeskSendsAgain("Reports/q1", seen);
+        }
+
+        /** Changes come in order, so the desk has seen all when it has the last blob. */
+        private void awaitChangesOnTheDesk(CountDownLatch seen) throws Exception {
+            cloud.put("last", "");
+            desk.await(SyncEvent.Kind.DOWNLOADED, "last");
+            seen.countDown();
+        }
+
+        private void assertTheWatchingDeskSendsAgain(String name, CountDownLatch seen) throws Exception {
+            try (Device.Watching run = desk.watch()) {
+                assertTrue(seen.await(Device.PATIENCE_SECONDS, TimeUnit.SECONDS));
+                desk.await(SyncEvent.Kind.IDLE, "");
+                assertFalse(run.end().isDone());
+            }
+            assertAllBecome(Map.of(name, "reports/q1", "last", ""));
+        }
+
+        @Test
+        void anEarlierMoveToAnotherNameBringsNoDeletedFileBack() throws Exception {
+            share("a");
+            Remote other = cloud.remote("", (request, name) -> {});
+            other.move("a", other.stat("a").orElseThrow().etag(), "b");
+            cloud.put("a", "new");
+            Files.delete(desk.settle().root.resolve("a"));
+            desk.hook = at("delete", () -> cloud.remove("b"));
+            assertAllBecome(Map.of());
         }
 
         /** The container has both spellings. The desk is about to delete the new one, and the laptop the old one. */
