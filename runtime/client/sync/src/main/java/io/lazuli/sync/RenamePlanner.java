@@ -152,7 +152,9 @@ final class RenamePlanner {
             return followAsWhole(from, to);
         }
         // The container has both spellings. Either the rename is still under way, or these are two folders.
-        if (!rename.moved() && old.entry().base().orElseThrow().fingerprint().length() != next.length()) {
+        // Only a name that differs in nothing else tells which. Any other could take the folder back and forth without end.
+        if (!next.name().equals(to + old.name().substring(from.length()))
+                || (!rename.moved() && old.entry().base().orElseThrow().fingerprint().length() != next.length())) {
             return Optional.empty();
         }
         return guard.due() != SyncQueue.NEVER && now < guard.due() ? Optional.of(new Wait(guard.due())) : followAsWhole(from, to);

@@ -235,6 +235,19 @@ class SpellingsTest {
         }
 
         @Test
+        void aFolderDoesNotGoBackAndForthBetweenTwoSpellingsOfTheContainer() throws Exception {
+            share("docs/NOTE");
+            cloud.remove("docs/NOTE");
+            cloud.put("Docs/note", "the first");
+            cloud.put("docs/note", "the other");
+            desk.write("docs/NOTE", "an edit").write("docs/note", "a twin");
+            AtomicInteger steps = new AtomicInteger();
+            desk.beforeStep = () -> assertTrue(steps.incrementAndGet() < 1000, "no end");
+            desk.once();
+            assertTrue(desk.texts().values().containsAll(Set.of("an edit", "a twin")), desk.texts().toString());
+        }
+
+        @Test
         void aFileInATwinFolderDoesNotHoldUpItsNamesake() throws Exception {
             share("docs/a");
             desk.write("Docs/b", "twin").once();
