@@ -2,6 +2,7 @@ package io.lazuli.systemtest.sync;
 
 import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -27,6 +28,7 @@ record Person(Device device, String step, SplittableRandom random, ContentLedger
             List.of("a.txt", "b.odt", "c", "d.tar.gz", "e f.txt", LETTER + ".md", "50% #1+.txt");
     private static final List<String> FOLDERS = List.of("one", "two", "my things", "a" + LETTER + "o");
     private static final int MAX_DEPTH = 2;
+    private static final int MAX_NAME_BYTES = 255;
 
     static String anyPath(SplittableRandom random) {
         return (random.nextInt(FOLDERS.size()) == 0 ? "" : anyFolder(random) + "/") + FILES.get(random.nextInt(FILES.size()));
@@ -70,7 +72,11 @@ record Person(Device device, String step, SplittableRandom random, ContentLedger
 
     void saveByRename(String path, UnaryOperator<byte[]> change) throws IOException {
         byte[] content = replace(path, change, "saves");
-        Files.move(Files.write(device.resolve(path + ".new"), content), device.resolve(path), StandardCopyOption.ATOMIC_MOVE);
+        Path file = device.resolve(path);
+        String name = file.getFileName() + ".new";
+        // The name of a conflict copy of conflict copies can leave no room for a suffix.
+        Path draft = file.resolveSibling(name.getBytes(StandardCharsets.UTF_8).length <= MAX_NAME_BYTES ? name : "draft.new");
+        Files.move(Files.write(draft, content), file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     void delete(String path) throws IOException {
