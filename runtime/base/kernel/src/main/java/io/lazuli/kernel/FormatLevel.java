@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 31);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 32);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -132,6 +132,9 @@ public final class FormatLevel {
 
     /** From here on snapshots keep extended attributes and ACLs, and a volume below {@code /app} is a folder's directory too. */
     public static final int ATTRIBUTES = 31;
+
+    /** From here on projects may have grants of public ports, and quotas of databases, images and snapshots. */
+    public static final int SHARES = 32;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 
