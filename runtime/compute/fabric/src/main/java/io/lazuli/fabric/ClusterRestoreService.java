@@ -35,7 +35,7 @@ record ClusterRestoreService(FabricActors actors, FabricSettings settings, Packa
                 .thenCompose(checked -> actors.checkFit(name, checked).thenApply(free -> checked))
                 .thenCompose(checked -> actors.askController(
                         actors.deadlineNanos(), ControllerReply.Acknowledged.class,
-                        replyTo -> new Controller.ClaimRoutes(name, checked.webRoles(name), replyTo)))
+                        replyTo -> new Controller.ClaimRoutes(name, checked.webRoles(name), replyTo, "", List.of())))
                 .thenApply(claimed -> null));
     }
 
@@ -75,7 +75,7 @@ record ClusterRestoreService(FabricActors actors, FabricSettings settings, Packa
 
     private CompletionStage<ControllerReply.Registered> register(String name, DeployablePackage checked) {
         return actors.askController(actors.deadlineNanos(), ControllerReply.Registered.class,
-                replyTo -> new Controller.Register(name, checked.digest(), replyTo, checked.webRoles(name)));
+                replyTo -> new Controller.Register(name, checked.digest(), replyTo, checked.webRoles(name), "", List.of()));
     }
 
     private CompletionStage<List<HistoryEntry>> history(SavedDeployment saved, DeployablePackage checked) {

@@ -478,8 +478,7 @@ final class ClusterUpdateService implements UpdateService {
         }
         List<WebRoleInfo> wanted = staging ? WebRoles.beside(own, own) : own;
         DeployablePackage.checkRoutes(wanted, Set.of());
-        return actors.askController(actors.deadlineNanos(), ControllerReply.Acknowledged.class,
-                replyTo -> new Controller.ClaimRoutes(state.name(), wanted, replyTo));
+        return actors.claimRoutes(state.name(), wanted, state.tenancy().project());
     }
 
     CompletionStage<Accepted> ask(String name, DeploymentRequest request, Change change) {

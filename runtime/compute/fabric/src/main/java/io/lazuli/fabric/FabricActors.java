@@ -28,6 +28,7 @@ import io.lazuli.fabric.project.WildcardRules;
 import io.lazuli.fabric.volume.VolumeLookup;
 import io.lazuli.fabric.volume.VolumeShares;
 import io.lazuli.host.Tenancy;
+import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.CloudNames;
 import java.util.HashMap;
@@ -161,14 +162,27 @@ final class FabricActors {
         return reached(checked.formatLevel(), checked.feature())
                 // A deploy that is refused here leaves no registration behind.
                 .thenCompose(level -> asking.again(deadlineNanos(), () -> admit(name, deploy, Optional.empty())))
-                .thenCompose(admitted -> askController(deadlineNanos(), ControllerReply.Registered.class,
-                        replyTo -> new Controller.Register(name, checked.digest(), replyTo, checked.webRoles(name))))
+                .thenCompose(admitted -> createdProjects())
+                .thenCompose(created -> askController(deadlineNanos(), ControllerReply.Registered.class,
+                        replyTo -> new Controller.Register(
+                                name, checked.digest(), replyTo, checked.webRoles(name), requester.project(), created)))
                 .thenCompose(registered -> storePackage.get().whenComplete((stored, failure) -> {
                     if (failure != null) {
                         controller.tell(new Controller.CancelRegistration(name, registered.registration()));
                     }
                 }))
                 .thenCompose(stored -> change(name, deploy));
+    }
+
+    /** Fails if another deployment has one of the routes, or if the cloud has no room for them in that project. */
+    CompletionStage<?> claimRoutes(String name, List<WebRoleInfo> roles, String project) {
+        return createdProjects().thenCompose(created -> askController(deadlineNanos(), ControllerReply.Acknowledged.class,
+                replyTo -> new Controller.ClaimRoutes(name, roles, replyTo, project, created)));
+    }
+
+    private CompletionStage<List<String>> createdProjects() {
+        return asking.again(deadlineNanos(), projects::read).thenApply(table -> table.listed().stream().map(ProjectEntry::name)
+                .filter(project -> !project.equals(Resource.DEFAULT_PROJECT)).toList());
     }
 
     /** Fails if the package does not fit the sandbox and network of the requester's project, or has another's host name. */
@@ -251,6 +265,9 @@ final class FabricActors {
                     if (team.isPresent()) {
                         admitted = admitted.thenCompose(claimed -> refuseOlderState(state))
                                 .thenCompose(free -> projects.read()).thenApply(table -> table.getOpen(team.get()));
+                    }
+                    if (claim.isPresent() && isMove(request) && admission.arrivesIn().isPresent()) {
+                        admitted = admitted.thenCompose(claimed -> claimRoutes(name, List.of(), admission.arrivesIn().get()));
                     }
                     if (claim.isPresent() && request instanceof DeploymentRequest.SetTenancy
                             && admission.arrivesIn().isPresent()) {

@@ -62,16 +62,39 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     /**
      * Says that somebody is about to deploy under this name: answered Registered or Refused. Without a digest, the name is about
      * to be purged or given to a project while it has no deployment.
+     *
+     * @param project as in {@link ClaimRoutes}, so also {@code createdProjects}
      */
-    public record Register(String name, String packageDigest, ActorRef<ControllerReply> replyTo, List<WebRoleInfo> webRoles)
-            implements Command, WireMessage {
+    public record Register(String name, String packageDigest, ActorRef<ControllerReply> replyTo, List<WebRoleInfo> webRoles,
+            String project, List<String> createdProjects) implements Command, WireMessage {
+
+        public Register {
+            // A node of an earlier version sends none.
+            project = project == null ? "" : project;
+            createdProjects = createdProjects == null ? List.of() : List.copyOf(createdProjects);
+        }
+
         public Register(String name, String packageDigest, ActorRef<ControllerReply> replyTo) {
-            this(name, packageDigest, replyTo, List.of());
+            this(name, packageDigest, replyTo, List.of(), "", List.of());
         }
     }
 
-    /** Says that an update is about to give a deployment these routes: answered Acknowledged or Refused. */
-    public record ClaimRoutes(String name, List<WebRoleInfo> webRoles, ActorRef<ControllerReply> replyTo) implements Command, WireMessage {}
+    /**
+     * Says that an update is about to give a deployment these routes, or a move is about to take those that it has to another
+     * project: answered Acknowledged or Refused.
+     *
+     * @param project that has the deployment afterwards. It is empty for a restore, which may take the reserve of other projects
+     * @param createdProjects all projects but {@code default}
+     */
+    public record ClaimRoutes(String name, List<WebRoleInfo> webRoles, ActorRef<ControllerReply> replyTo, String project,
+            List<String> createdProjects) implements Command, WireMessage {
+
+        public ClaimRoutes {
+            // A node of an earlier version sends none.
+            project = project == null ? "" : project;
+            createdProjects = createdProjects == null ? List.of() : List.copyOf(createdProjects);
+        }
+    }
 
     /**
      * What a request would make of a deployment.

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
@@ -44,6 +45,7 @@ final class Names {
     private final ObjLongConsumer<String> checkAbsence;
     private final RouteClaims routeClaims;
     private final ProjectAdmission shares;
+    private final ProjectReserves reserves;
     private final Set<String> checkingAbsence = new HashSet<>();
     private final Set<String> forgetting = new HashSet<>();
     /** The registrations of names that nobody deploys any more and that are only to be forgotten yet. */
@@ -62,6 +64,7 @@ final class Names {
         this.checkAbsence = checkAbsence;
         this.routeClaims = new RouteClaims(settings.cloudDomain(), settings.registrationLock());
         this.shares = new ProjectAdmission(settings.cloudDomain(), settings.registrationLock());
+        this.reserves = new ProjectReserves(settings.maxDeployments(), fleet::deployment);
     }
 
     void start(DirectoryState state) {
@@ -100,14 +103,23 @@ final class Names {
                         .isPresent();
         return remembered.refusal(register.name(), register.packageDigest(), known.phase(), settings.maxDeployments(),
                         kept ? Long.MIN_VALUE : settings.registrationLock().toMillis(), clock.epochMillis())
-                .or(() -> claim(register.name(), register.webRoles()));
+                .or(() -> claim(register.name(), register.webRoles(), register.project(), register.createdProjects()));
     }
 
-    private Optional<Refused> claim(String name, List<WebRoleInfo> wanted) {
-        return wanted.stream().flatMap(role -> role.exposure().options().published().stream()
+    private Optional<Refused> claim(String name, List<WebRoleInfo> wanted, String project, List<String> createdProjects) {
+        List<WebRoleInfo> deployed = fleet.claimedRoles();
+        List<WebRoleInfo> own = deployed.stream().filter(role -> role.deployment().equals(name)).toList();
+        ProjectReserves.Request request = new ProjectReserves.Request(name, project, createdProjects,
+                RouteClaims.size(own.stream()), RouteClaims.size(Stream.concat(own.stream(), wanted.stream())));
+        Optional<Refused> refusal = wanted.stream().flatMap(role -> role.exposure().options().published().stream()
                         .flatMap(port -> ReservedPorts.of(context.getSystem()).settingOf(port.port()).stream()
                                 .map(setting -> RouteClaims.refusal(role, port, "the nodes have it, by " + setting))))
-                .findFirst().or(() -> routeClaims.claim(name, wanted, fleet.claimedRoles(), clock.nanos()));
+                .findFirst().or(() -> reserves.refusal(request, all(), routeClaims.sizeByDeployment(deployed, clock.nanos())))
+                .or(() -> routeClaims.claim(name, wanted, deployed, clock.nanos()));
+        if (refusal.isEmpty()) {
+            reserves.onAdmitted(request);
+        }
+        return refusal;
     }
 
     static Refused beingFreed() {
@@ -122,6 +134,7 @@ final class Names {
     void withdraw(Controller.Withdraw withdraw) {
         shares.withdraw(withdraw.claim());
         routeClaims.release(withdraw.name());
+        reserves.onSettled(fleet.deployment(withdraw.name()));
     }
 
     List<Holding> holdings(Optional<String> packageDigest) {
@@ -134,13 +147,14 @@ final class Names {
     }
 
     ControllerReply claimRoutes(Controller.ClaimRoutes claim) {
-        return claim(claim.name(), claim.webRoles())
+        return claim(claim.name(), claim.webRoles(), claim.project(), claim.createdProjects())
                 .map(ControllerReply.class::cast).orElseGet(ControllerReply.Acknowledged::new);
     }
 
     /** From now on the fleet knows the routes of a deployment that exists. */
     void onChanged(DeploymentState state) {
         shares.onChanged(state);
+        reserves.onSettled(state);
         if (state.phase() != Phase.ABSENT) {
             routeClaims.onChanged(state.name(), state.publicPorts());
         }
@@ -204,6 +218,7 @@ final class Names {
         forgetting.remove(forgotten.name());
         if (!remembered.entries().containsKey(forgotten.name())) {
             fleet.forget(forgotten.name());
+            reserves.release(forgotten.name()::equals);
             ending.remove(forgotten.name());
         }
     }
@@ -215,6 +230,7 @@ final class Names {
 
     /** Clears away what deploys and removals have left behind that never ended, and tries again what has failed. */
     void forgetAbandoned() {
+        reserves.release(name -> !all().contains(name));
         remembered.entries().forEach((name, entry) -> {
             if (isEnding(name) || clock.settledMillis() - entry.registeredAtMillis() > settings.registrationGrace().toMillis()) {
                 forgetIfAbsent(name, entry);

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -45,11 +46,8 @@ final class RouteClaims {
         if (wanted.isEmpty()) {
             return Optional.empty();
         }
-        claims.values().removeIf(claim -> nowNanos - claim.atNanos() >= lifetimeNanos);
-        List<WebRoleInfo> others =
-                Stream.concat(deployed.stream(), claims.values().stream().flatMap(claim -> claim.roles().stream()))
-                        .filter(role -> !role.deployment().equals(deployment)).toList();
-        if (Stream.concat(others.stream(), wanted.stream()).mapToInt(RouteClaims::size).sum() > MAX_ROUTES) {
+        List<WebRoleInfo> others = withClaimed(deployed, nowNanos).filter(role -> !role.deployment().equals(deployment)).toList();
+        if (size(Stream.concat(others.stream(), wanted.stream())) > MAX_ROUTES) {
             return Optional.of(new Refused(FabricErrorCode.TOO_MANY_DEPLOYMENTS,
                     "a cloud can have " + MAX_ROUTES + " web roles and routes together; remove some first"));
         }
@@ -72,7 +70,24 @@ final class RouteClaims {
         return refusal;
     }
 
-    private static int size(WebRoleInfo role) {
+    private Stream<WebRoleInfo> withClaimed(List<WebRoleInfo> deployed, long nowNanos) {
+        claims.values().removeIf(claim -> nowNanos - claim.atNanos() >= lifetimeNanos);
+        return Stream.concat(deployed.stream(), claims.values().stream().flatMap(claim -> claim.roles().stream()));
+    }
+
+    /** What each deployment has or has claimed of {@link #MAX_ROUTES}. */
+    Map<String, Integer> sizeByDeployment(List<WebRoleInfo> deployed, long nowNanos) {
+        return withClaimed(deployed, nowNanos).collect(Collectors.groupingBy(WebRoleInfo::deployment,
+                Collectors.collectingAndThen(Collectors.toList(), roles -> size(roles.stream()))));
+    }
+
+    /** Gateways get one entry for the versions of a role, so the largest counts. An update then takes no room from others. */
+    static int size(Stream<WebRoleInfo> roles) {
+        return roles.collect(Collectors.toMap(role -> List.of(role.deployment(), role.role(), role.staged()),
+                RouteClaims::sizeOfRole, Math::max)).values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    private static int sizeOfRole(WebRoleInfo role) {
         NetworkOptions network = role.exposure().options();
         int clientNetworks = network.clientNetworks().size()
                 + network.published().stream().mapToInt(port -> port.clientNetworks().size()).sum();

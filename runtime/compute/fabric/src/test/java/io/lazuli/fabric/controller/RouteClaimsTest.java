@@ -13,6 +13,7 @@ import io.lazuli.host.WebRoleInfo;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -70,6 +71,15 @@ class RouteClaimsTest {
         WebRoleInfo[] many = IntStream.range(0, RouteClaims.MAX_ROUTES).mapToObj(number -> role("many", "r" + number))
                 .toArray(WebRoleInfo[]::new);
         assertTrue(refusal(0, many).contains("2000 web roles and routes"));
+    }
+
+    @Test
+    void aRoleThatIsBeingUpdatedCountsOnce() {
+        List<WebRoleInfo> version = IntStream.range(0, 1_500).mapToObj(number -> role("many", "r" + number)).toList();
+        List<WebRoleInfo> updating = Stream.concat(version.stream(), version.stream()).toList();
+        assertEquals(Optional.empty(), claims.claim("many", version, updating, 0));
+        assertEquals(Optional.empty(), claims.claim("blog", List.of(role("blog", "web")), updating, 0));
+        assertEquals(Map.of("many", 1_500, "blog", 1), claims.sizeByDeployment(updating, 0));
     }
 
     private String refusal(long nowNanos, WebRoleInfo... wanted) {
