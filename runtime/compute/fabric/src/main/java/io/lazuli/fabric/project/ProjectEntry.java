@@ -6,6 +6,7 @@ import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.Quotas;
 import io.lazuli.host.Tenancy;
 import io.lazuli.service.network.ProjectNetwork;
+import io.lazuli.service.projects.StorageQuotas;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  */
 public record ProjectEntry(
         String name, String account, boolean sandbox, Quotas quotas, long createdAtMillis, Phase phase, String removal,
-        String creation, boolean network, ProjectNetwork rules, List<String> wildcards) {
+        String creation, boolean network, ProjectNetwork rules, List<String> wildcards, StorageQuotas storage) {
 
     /** The default project until somebody changes it. */
     public static final ProjectEntry DEFAULT = open(Resource.DEFAULT_PROJECT, "", false, Quotas.NONE, 0);
@@ -36,7 +37,7 @@ public record ProjectEntry(
 
     public static ProjectEntry open(String name, String account, boolean sandbox, Quotas quotas, long createdAtMillis) {
         return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, Phase.OPEN, "", "", false,
-                ProjectNetwork.DEFAULT, List.of());
+                ProjectNetwork.DEFAULT, List.of(), StorageQuotas.NONE);
     }
 
     public Tenancy tenancy() {
@@ -45,29 +46,39 @@ public record ProjectEntry(
 
     public ProjectEntry createdBy(String request) {
         return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, phase, removal, request, network, rules,
-                wildcards);
+                wildcards, storage);
     }
 
     ProjectEntry in(Phase other, String byRemoval) {
         return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, other, byRemoval, creation, network, rules,
-                wildcards);
+                wildcards, storage);
     }
 
     /** The network ends with the sandbox. */
     public ProjectEntry with(boolean otherSandbox, Quotas otherQuotas) {
         return new ProjectEntry(name, account, otherSandbox, otherQuotas, createdAtMillis, phase, removal, creation,
-                network && otherSandbox, rules, wildcards);
+                network && otherSandbox, rules, wildcards, storage);
+    }
+
+    public ProjectEntry withStorage(StorageQuotas other) {
+        return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, phase, removal, creation, network, rules,
+                wildcards, other);
+    }
+
+    /** Whether storing it needs the format level {@code SHARES} for its quotas. */
+    public boolean hasStorageQuotas() {
+        return !storage.equals(StorageQuotas.NONE);
     }
 
     /** A network brings the sandbox. */
     public ProjectEntry withNetwork(boolean on) {
         return new ProjectEntry(name, account, sandbox || on, quotas, createdAtMillis, phase, removal, creation, on, rules,
-                wildcards);
+                wildcards, storage);
     }
 
     public ProjectEntry withRules(ProjectNetwork others) {
         return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, phase, removal, creation, network, others,
-                wildcards);
+                wildcards, storage);
     }
 
     /** Adds to those that it has. */
@@ -81,7 +92,7 @@ public record ProjectEntry(
 
     private ProjectEntry withWildcards(Stream<String> others) {
         return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, phase, removal, creation, network, rules,
-                others.distinct().sorted().toList());
+                others.distinct().sorted().toList(), storage);
     }
 
     /** Whether storing it needs the format level {@code NETWORKS}. */

@@ -12,6 +12,7 @@ import io.lazuli.fabric.project.ProjectEntry.Phase;
 import io.lazuli.service.network.NetworkPolicy;
 import io.lazuli.service.network.ProjectNetwork;
 import io.lazuli.service.network.ProjectNetwork.SharedPort;
+import io.lazuli.service.projects.StorageQuotas;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -84,6 +85,11 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries, CloudNetwork
         if (entry.quotas().maxVolumesMib() != 0) {
             json.put("maxVolumesMib", entry.quotas().maxVolumesMib());
         }
+        if (entry.hasStorageQuotas()) {
+            StorageQuotas storage = entry.storage();
+            json.putObject("storage").put("databases", storage.maxDatabases()).put("databasesMib", storage.maxDatabasesMib())
+                    .put("imagesMib", storage.maxImagesMib()).put("snapshotsMib", storage.maxSnapshotsMib());
+        }
         if (entry.hasNetworkSettings()) {
             json.set("network", NetworkJson.json(entry.rules()).put("on", entry.network()));
         }
@@ -98,8 +104,13 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries, CloudNetwork
         return ProjectEntry.open(name, json.required("account").asText(), network || json.required("sandbox").asBoolean(),
                 new Quotas(json.required("maxInstances").asInt(), json.required("maxMemoryMib").asLong(),
                         json.path("maxVolumesMib").asLong()),
-                json.required("createdAtMillis").asLong())
+                json.required("createdAtMillis").asLong()).withStorage(storageQuotas(json.path("storage")))
                 .withNetwork(network).withRules(NetworkJson.rules(json.path("network"))).granted(wildcards);
+    }
+
+    private static StorageQuotas storageQuotas(JsonNode json) {
+        return new StorageQuotas(json.path("databases").asInt(), json.path("databasesMib").asLong(),
+                json.path("imagesMib").asLong(), json.path("snapshotsMib").asLong());
     }
 
     public NetworkPolicy networkPolicy() {
