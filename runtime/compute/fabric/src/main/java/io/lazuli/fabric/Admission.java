@@ -79,7 +79,7 @@ record Admission(DeploymentRequest request, DeploymentPreconditions terms, Optio
         VolumeAdmission.requireSandbox(
                 request instanceof DeploymentRequest.SetTenancy ? next.rolesOfAllVersions() : newCode, name, sandbox);
         checkNetwork(next, request, project.map(ProjectEntry::tenancy).orElse(next.tenancy()), newCode);
-        NetworkAdmission.checkPublicPorts(newCode, state.publicPorts(), projects.network().publicPorts(), cloudNames);
+        NetworkAdmission.checkPublicPorts(newCode, state, projects, name, cloudNames);
 
         Quotas quotas = project.map(ProjectEntry::quotas).orElse(Quotas.NONE);
         // Another project may have taken the host names of what the default project has removed.

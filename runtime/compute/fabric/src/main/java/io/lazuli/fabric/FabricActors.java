@@ -196,8 +196,7 @@ final class FabricActors {
             Admission.checkIsolation(checked.roles(), own.name(), own.sandbox(), true);
             VolumeAdmission.requireSandbox(checked.roles(), own.name(), own.sandbox());
             NetworkAdmission.requireNetwork(checked.roles(), own.tenancy());
-            NetworkAdmission.checkPublicPorts(
-                    checked.roles(), List.of(), table.network().publicPorts(), CloudNames.of(asking.system()));
+            NetworkAdmission.checkPublicPorts(checked.roles(), free, table, own.name(), CloudNames.of(asking.system()));
         })).thenCompose(possible -> checkWildcards(growth)).thenCompose(allowed -> admit(Optional.of(growth)));
     }
 

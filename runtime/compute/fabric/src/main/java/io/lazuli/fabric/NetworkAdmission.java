@@ -2,12 +2,14 @@ package io.lazuli.fabric;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.project.ProjectTable;
+import io.lazuli.fabric.project.PublicPortRules;
 import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.PublicPort;
 import io.lazuli.host.Tenancy;
 import io.lazuli.host.packages.NetworkConf;
-import io.lazuli.service.network.PortRange;
 import java.util.List;
 import java.util.Set;
 
@@ -43,15 +45,21 @@ final class NetworkAdmission {
     }
 
     /**
-     * @param held the public ports that the deployment has already. It keeps them, whatever the range is
+     * @param before the deployment keeps the ports that it has, whatever the ranges are. Only a move ends at another's grant
      * @param cloudNames the host names of the cloud itself
      */
-    static void checkPublicPorts(List<RoleSpec> roles, List<Integer> held, List<PortRange> allowed, Set<String> cloudNames) {
+    static void checkPublicPorts(
+            List<RoleSpec> roles, DeploymentState before, ProjectTable projects, String project, Set<String> cloudNames) {
+        List<Integer> held = before.publicPorts();
+        boolean moves = !before.tenancy().project().equals(project);
         for (RoleSpec role : roles) {
             for (PublicPort port : role.options().network().published()) {
                 String refusal = "role '" + role.name() + "' cannot publish port " + port.port();
-                if (!held.contains(port.port()) && allowed.stream().noneMatch(range -> range.contains(port.port()))) {
-                    throw new FabricException(FabricErrorCode.PORT_REFUSED, refusal + ": " + textOfRange(allowed, port.port()));
+                if (!held.contains(port.port())
+                        || (moves && PublicPortRules.otherGrantee(projects, project, port.port()).isPresent())) {
+                    PublicPortRules.refusal(projects, project, port.port()).ifPresent(cause -> {
+                        throw new FabricException(FabricErrorCode.PORT_REFUSED, refusal + ": " + cause);
+                    });
                 }
                 if (cloudNames.contains(port.tlsHost())) {
                     throw new FabricException(FabricErrorCode.PORT_REFUSED, refusal + " with the certificate of " + port.tlsHost()
@@ -59,12 +67,5 @@ final class NetworkAdmission {
                 }
             }
         }
-    }
-
-    private static String textOfRange(List<PortRange> allowed, int wanted) {
-        List<String> ranges = allowed.stream().map(PortRange::toString).toList();
-        return "the cloud allows " + (ranges.isEmpty() ? "no public ports" : "only " + String.join(", ", ranges))
-                + "; an owner of the cloud allows it with 'lazuli network public-ports "
-                + (String.join(" ", ranges) + " " + wanted).strip() + "'";
     }
 }

@@ -88,6 +88,15 @@ class NetworkAdmissionTest {
     }
 
     @Test
+    void aGrantTakesItsPortsOutOfTheRangeOfAllButNotFromADeploymentThatHasThem() throws InvalidPackageException {
+        DeploymentState state = deployed(checked(SSH), "own");
+        projects = projects.changed("default", entry -> entry.withPublicPorts(List.of(new PortRange(2220, 2229))));
+        assertRefused("granted to project 'default'", () -> deployed(checked(SSH), "own"));
+        assertEquals(List.of(2230), deployed(checked(SSH + "web.publish.ssh = 2230"), "own").publicPorts());
+        assertEquals(List.of(2222), updated(state, Cause.SET, checked(SSH + "web.health = /up")).publicPorts());
+    }
+
+    @Test
     void tlsEndsOnlyForAHostOfTheDeployment() throws InvalidPackageException {
         String tls = SSH + "web.publish.ssh.tls = ";
         assertEquals("shop.localhost", tlsHost(tls + "on"));

@@ -14,13 +14,13 @@ final class ScriptedNetworks {
             true, List.of("git_server"));
     private static final NetworkApi.Networks NETWORKS = new NetworkApi.Networks(List.of("2200-2299"), List.of("192.0.2.0/24"),
             List.of("198.51.100.254"), List.of(new NetworkApi.OfProject("blue", true, List.of("all"), List.of("192.0.2.7:25"),
-                    List.of(GIT), List.of(new NetworkApi.Shared(GIT.host(), 22, "green")), List.of())));
+                    List.of(GIT), List.of(new NetworkApi.Shared(GIT.host(), 22, "green")), List.of(), null)));
     private static final NetworkApi.Changed CHANGED = new NetworkApi.Changed(List.of("entry"), List.of("mind this"));
 
     private ScriptedNetworks() {}
 
     static NetworkRoutes routes(Script script) {
         return new NetworkRoutes(script.fake(NetworkService.class, Map.of("show", NETWORKS, "setEgress", CHANGED,
-                "open", CHANGED, "close", CHANGED, "setPublicPorts", CHANGED, "share", CHANGED)));
+                "open", CHANGED, "close", CHANGED, "setPublicPorts", CHANGED, "grantPublicPorts", CHANGED, "share", CHANGED)));
     }
 }

@@ -116,6 +116,8 @@ class NetworkRulesTest {
         refused("remove offered", "project", "set", "needy", "--no-network");
         refused("remove offered", "project", "set", "needy", "--no-sandbox");
         refused("2222 of 'offered'", "network", "public-ports", "none");
+        refused("2222 of 'offered'", "network", "public-ports", "2220-2229", "--project", "default");
+        assertTrue(cloud.run("doctor").text().contains("the public ports 2200-2299 are open to all projects"));
         refused("the nodes need port", "network", "public-ports", "1-65535");
         assertTrue(cloud.command("network", "needy").text().contains("everybody at port 2222"));
         cloud.command("rm", "offered", "--purge");

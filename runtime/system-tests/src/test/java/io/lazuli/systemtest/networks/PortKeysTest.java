@@ -1,5 +1,6 @@
 package io.lazuli.systemtest.networks;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -72,6 +73,30 @@ class PortKeysTest {
         command("set forge --unset-key web.publish.ssh");
         command("deploy APP --name other" + publish + 2222);
         assertRefused("deployment 'other' has it", "rollback forge");
+    }
+
+    @Test
+    void aGrantKeepsItsPortsForOneProjectAndComesBackFromABackup() {
+        String publish = " --key web.ports.ssh=22 --key web.publish.ssh=";
+        for (String project : List.of("mail", "games")) {
+            command("project create " + project + " --no-sandbox");
+            giveNetwork(project);
+        }
+        assertEquals("Public ports of mail: 2300-2309", command("network public-ports 2300-2309 --project mail").strip());
+        assertRefused("granted to project 'mail'", "deploy APP --name chess --project games" + publish + 2301);
+        assertRefused("'mail' has the grant of 2300-2309", "network public-ports 2309-2319 --project games");
+        assertRefused("public-ports 2300-2309 2310 --project mail", "deploy APP --name imap --project mail" + publish + 2310);
+        command("deploy APP --name imap --project mail" + publish + 2301);
+        assertTrue(command("network mail").contains("2300-2309"));
+
+        assertRefused("2301 of 'imap'", "network public-ports none --project mail");
+        assertRefused("granted to project 'mail'", "project move deployment/imap games");
+        command("backup GRANTS");
+        command("rm imap --purge");
+        command("network public-ports none --project mail");
+        command("restore GRANTS --project mail --replace");
+        assertTrue(command("ps imap").contains("public at port 2301"));
+        assertTrue(command("network mail").contains("2300-2309"));
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.lazuli.api.InPath;
 import io.lazuli.api.InQuery;
 import io.lazuli.api.Name;
 import io.lazuli.api.Named;
+import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Target;
 import io.lazuli.api.access.IsolationApi;
@@ -37,7 +38,10 @@ public final class NetworkApi {
             "Closes destinations to all projects with their own network, or takes that back");
     public static final Endpoint<SetPublicPorts, Changed> PUBLIC_PORTS = Endpoint.put(
             "/network/public-ports", Permission.OWN, SetPublicPorts.class, Changed.class,
-            "Sets the ports that deployments may publish");
+            "Sets the ports that the deployments of all projects may publish");
+    public static final Endpoint<GrantPorts, Changed> GRANT_PORTS = Endpoint.put(
+            "/projects/{project}/network/public-ports", Permission.OWN, GrantPorts.class, Changed.class,
+            "Sets the ports that only the deployments of this project may publish");
     public static final Endpoint<Share, Changed> SHARE = Endpoint.post(
             "/deployments/{name}/roles/{role}/ports/{port}/share", Permission.OWN, Share.class, Changed.class,
             "Opens a private port to another project, or takes that back; the caller must own the deployment's project")
@@ -58,6 +62,9 @@ public final class NetworkApi {
 
     public record SetPublicPorts(@InBody("Ports and ranges such as 2200-2299, or none") Entries body) {}
 
+    public record GrantPorts(
+            @InPath @Named(Name.PROJECT) String project, @InBody("Ports and ranges such as 2200-2299, or none") Entries body) {}
+
     /** @param port a number, or a name that the role declares */
     public record Share(
             @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.ROLE) String role, @InPath String port,
@@ -70,7 +77,7 @@ public final class NetworkApi {
     public record Changed(List<String> entries, List<String> warnings) {}
 
     /**
-     * @param publicPorts the ranges that deployments may publish
+     * @param publicPorts the ranges that all projects may publish, but for the ports that are granted to one
      * @param closed by an owner; empty for a caller who reads no project. The nodes and {@code metadataServices} are closed too
      */
     public record Networks(
@@ -82,10 +89,11 @@ public final class NetworkApi {
      * @param roles those that listen in a network of their own, of the current versions
      * @param shared its ports that other projects reach
      * @param received the ports of other projects that it reaches
+     * @param publicPorts the ranges that only it may publish; null if it has none
      */
     public record OfProject(
             String name, boolean network, List<String> egress, List<String> opened, List<Listener> roles, List<Shared> shared,
-            List<Shared> received) {}
+            List<Shared> received, @Omittable List<String> publicPorts) {}
 
     /**
      * @param host its private name

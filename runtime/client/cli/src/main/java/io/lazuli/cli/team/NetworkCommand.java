@@ -113,8 +113,9 @@ final class NetworkCommand extends NetworkReport {
         }
     }
 
-    @Command(name = "public-ports",
-            description = "Sets the ports that deployments may publish. The list replaces the former one.")
+    @Command(name = "public-ports", description = {
+        "Sets the ports that deployments may publish. The list replaces the former one.",
+        "With --project they are granted to that project alone. Without it they are open to all projects."})
     static final class PublicPorts extends Change {
 
         @Parameters(arity = "1..*", paramLabel = "RANGE", description = "A port, or a range such as 2200-2299. Or none.")
@@ -122,8 +123,11 @@ final class NetworkCommand extends NetworkReport {
 
         @Override
         protected void run() {
-            send(adminOfAllProjects(), NetworkApi.PUBLIC_PORTS, new NetworkApi.SetPublicPorts(new NetworkApi.Entries(entries)),
-                    "Public ports");
+            NetworkApi.Entries ranges = new NetworkApi.Entries(entries);
+            options().givenProject().map(Contexts::checkedProject).ifPresentOrElse(
+                    project -> send(adminOfCloud(), NetworkApi.GRANT_PORTS, new NetworkApi.GrantPorts(project, ranges),
+                            "Public ports of " + project),
+                    () -> send(adminOfCloud(), NetworkApi.PUBLIC_PORTS, new NetworkApi.SetPublicPorts(ranges), "Public ports"));
         }
     }
 

@@ -34,6 +34,9 @@ final class NetworkText {
                 || !project.egress().equals(List.of(NetworkApi.ALL))) {
             rules.row("Egress", listed(project.egress())).row("Opened", listed(project.opened()));
         }
+        if (project.publicPorts() != null) {
+            rules.row("Granted ports", listed(project.publicPorts()));
+        }
         project.shared().forEach(port -> rules.row("Shares", port.host() + ":" + port.port() + " with " + port.with()));
         project.received().forEach(port -> rules.row("Shared with it", port.host() + ":" + port.port()));
         Table ports = new Table("PRIVATE ADDRESS", "PORT", "PROJECTS", "FROM OUTSIDE");

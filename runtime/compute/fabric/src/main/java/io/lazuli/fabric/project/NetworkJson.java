@@ -38,7 +38,11 @@ public final class NetworkJson {
     }
 
     public static CloudNetwork cloud(JsonNode json) {
-        return new CloudNetwork(list(json.path("publicPorts"), PortRange::parse), list(json.path("closed"), Destination::parse));
+        return new CloudNetwork(publicPorts(json), list(json.path("closed"), Destination::parse));
+    }
+
+    static List<PortRange> publicPorts(JsonNode json) {
+        return list(json.path("publicPorts"), PortRange::parse);
     }
 
     static ProjectNetwork rules(JsonNode json) {

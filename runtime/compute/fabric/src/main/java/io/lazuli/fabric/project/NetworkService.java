@@ -25,7 +25,11 @@ public interface NetworkService {
 
     CompletionStage<NetworkApi.Changed> close(List<Destination> destinations, boolean remove);
 
+    /** Replaces the ranges that are open to all projects. */
     CompletionStage<NetworkApi.Changed> setPublicPorts(List<PortRange> ranges);
+
+    /** Replaces the ranges that only this project may publish. */
+    CompletionStage<NetworkApi.Changed> grantPublicPorts(String project, List<PortRange> ranges);
 
     CompletionStage<NetworkApi.Changed> share(NetworkApi.Share request);
 }

@@ -5,6 +5,7 @@ import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.Quotas;
 import io.lazuli.host.Tenancy;
+import io.lazuli.service.network.PortRange;
 import io.lazuli.service.network.ProjectNetwork;
 import io.lazuli.service.projects.StorageQuotas;
 import java.util.List;
@@ -24,10 +25,12 @@ import java.util.stream.Stream;
  * @param network whether each of its sandboxes has a network of its own
  * @param rules of that network; they are kept while it is off
  * @param wildcards that are granted to it, such as {@code *.example.org}; sorted
+ * @param publicPorts that only it may publish
  */
 public record ProjectEntry(
         String name, String account, boolean sandbox, Quotas quotas, long createdAtMillis, Phase phase, String removal,
-        String creation, boolean network, ProjectNetwork rules, List<String> wildcards, StorageQuotas storage) {
+        String creation, boolean network, ProjectNetwork rules, List<String> wildcards, StorageQuotas storage,
+        List<PortRange> publicPorts) {
 
     /** The default project until somebody changes it. */
     public static final ProjectEntry DEFAULT = open(Resource.DEFAULT_PROJECT, "", false, Quotas.NONE, 0);
@@ -37,7 +40,7 @@ public record ProjectEntry(
 
     public static ProjectEntry open(String name, String account, boolean sandbox, Quotas quotas, long createdAtMillis) {
         return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, Phase.OPEN, "", "", false,
-                ProjectNetwork.DEFAULT, List.of(), StorageQuotas.NONE);
+                ProjectNetwork.DEFAULT, List.of(), StorageQuotas.NONE, List.of());
     }
 
     public Tenancy tenancy() {
@@ -46,23 +49,23 @@ public record ProjectEntry(
 
     public ProjectEntry createdBy(String request) {
         return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, phase, removal, request, network, rules,
-                wildcards, storage);
+                wildcards, storage, publicPorts);
     }
 
     ProjectEntry in(Phase other, String byRemoval) {
         return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, other, byRemoval, creation, network, rules,
-                wildcards, storage);
+                wildcards, storage, publicPorts);
     }
 
     /** The network ends with the sandbox. */
     public ProjectEntry with(boolean otherSandbox, Quotas otherQuotas) {
         return new ProjectEntry(name, account, otherSandbox, otherQuotas, createdAtMillis, phase, removal, creation,
-                network && otherSandbox, rules, wildcards, storage);
+                network && otherSandbox, rules, wildcards, storage, publicPorts);
     }
 
     public ProjectEntry withStorage(StorageQuotas other) {
         return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, phase, removal, creation, network, rules,
-                wildcards, other);
+                wildcards, other, publicPorts);
     }
 
     /** Whether storing it needs the format level {@code SHARES} for its quotas. */
@@ -73,12 +76,18 @@ public record ProjectEntry(
     /** A network brings the sandbox. */
     public ProjectEntry withNetwork(boolean on) {
         return new ProjectEntry(name, account, sandbox || on, quotas, createdAtMillis, phase, removal, creation, on, rules,
-                wildcards, storage);
+                wildcards, storage, publicPorts);
     }
 
     public ProjectEntry withRules(ProjectNetwork others) {
         return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, phase, removal, creation, network, others,
-                wildcards, storage);
+                wildcards, storage, publicPorts);
+    }
+
+    /** Storing any needs the format level {@code SHARES}. */
+    public ProjectEntry withPublicPorts(List<PortRange> ranges) {
+        return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, phase, removal, creation, network, rules,
+                wildcards, storage, List.copyOf(ranges));
     }
 
     /** Adds to those that it has. */
@@ -92,7 +101,7 @@ public record ProjectEntry(
 
     private ProjectEntry withWildcards(Stream<String> others) {
         return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, phase, removal, creation, network, rules,
-                others.distinct().sorted().toList(), storage);
+                others.distinct().sorted().toList(), storage, publicPorts);
     }
 
     /** Whether storing it needs the format level {@code NETWORKS}. */

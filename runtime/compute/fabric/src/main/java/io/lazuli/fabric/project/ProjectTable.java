@@ -94,6 +94,7 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries, CloudNetwork
             json.set("network", NetworkJson.json(entry.rules()).put("on", entry.network()));
         }
         entry.wildcards().forEach(wildcard -> json.withArray("wildcards").add(wildcard));
+        entry.publicPorts().forEach(range -> json.withArray("publicPorts").add(range.toString()));
         return json;
     }
 
@@ -105,7 +106,8 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries, CloudNetwork
                 new Quotas(json.required("maxInstances").asInt(), json.required("maxMemoryMib").asLong(),
                         json.path("maxVolumesMib").asLong()),
                 json.required("createdAtMillis").asLong()).withStorage(storageQuotas(json.path("storage")))
-                .withNetwork(network).withRules(NetworkJson.rules(json.path("network"))).granted(wildcards);
+                .withNetwork(network).withRules(NetworkJson.rules(json.path("network"))).granted(wildcards)
+                .withPublicPorts(NetworkJson.publicPorts(json));
     }
 
     private static StorageQuotas storageQuotas(JsonNode json) {
@@ -210,6 +212,7 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries, CloudNetwork
 
     private ProjectTable with(ProjectEntry entry) {
         WildcardRules.requireGrantable(this, entry);
+        PublicPortRules.requireGrantable(this, entry);
         SortedMap<String, ProjectEntry> changed = new TreeMap<>(entries);
         changed.put(entry.name(), entry);
         requireAtMost(MAX_SHARED_PORTS, "shared ports", changed.values(), rules -> rules.shared().size());

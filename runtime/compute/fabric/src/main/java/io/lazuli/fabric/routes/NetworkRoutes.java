@@ -39,6 +39,12 @@ public record NetworkRoutes(NetworkService networks) {
             note(call, "set to", request.body());
             return networks.setPublicPorts(ranges);
         });
+        routes.serve(NetworkApi.GRANT_PORTS, (request, call) -> {
+            List<PortRange> ranges = NetworkEntries.publicPorts(request.body().entries());
+            call.actsOn(Resource.project(request.project()), request.project());
+            note(call, "set to", request.body());
+            return networks.grantPublicPorts(request.project(), ranges);
+        });
         routes.serve(NetworkApi.SHARE, (request, call) -> {
             if (request.with() == null) {
                 throw ApiException.invalid("'with' must name the other project");

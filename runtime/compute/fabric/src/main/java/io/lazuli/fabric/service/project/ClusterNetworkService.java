@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The rules of networks as one node offers them. */
@@ -105,6 +106,16 @@ record ClusterNetworkService(CloudProjects projects, NetworkSupport support, Cal
 
     @Override
     public CompletionStage<NetworkApi.Changed> setPublicPorts(List<PortRange> ranges) {
+        return changePublicPorts(ranges, table -> table.withNetwork(new CloudNetwork(ranges, table.network().closed())));
+    }
+
+    @Override
+    public CompletionStage<NetworkApi.Changed> grantPublicPorts(String project, List<PortRange> ranges) {
+        return support.requireGrantLevel().thenCompose(
+                reached -> changePublicPorts(ranges, table -> table.changed(project, entry -> entry.withPublicPorts(ranges))));
+    }
+
+    private CompletionStage<NetworkApi.Changed> changePublicPorts(List<PortRange> ranges, UnaryOperator<ProjectTable> change) {
         List<String> warnings = ranges.stream().allMatch(range -> range.first() >= FIRST_UNPRIVILEGED_PORT) ? List.of()
                 : List.of("an edge node needs the capability CAP_NET_BIND_SERVICE for a port below " + FIRST_UNPRIVILEGED_PORT);
         return change(before -> projects.inventory().thenCompose(inventory -> {
@@ -113,8 +124,8 @@ record ClusterNetworkService(CloudProjects projects, NetworkSupport support, Cal
                 throw new FabricException(FabricErrorCode.NETWORK_REFUSED,
                         "the nodes need port " + port + "; choose other public ports than " + range);
             }));
-            inventory.requirePublishedWithin(ranges);
-            return projects.stored().change(table -> table.withNetwork(new CloudNetwork(ranges, table.network().closed())));
+            inventory.requirePublishedAllowed(change.apply(inventory.table()));
+            return projects.stored().change(change);
         }).thenApply(table -> new NetworkApi.Changed(NetworkReplies.texts(ranges), warnings)));
     }
 

@@ -9,9 +9,9 @@ import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.api.Holding.ClaimState;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
+import io.lazuli.fabric.project.PublicPortRules;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeShares;
-import io.lazuli.service.network.PortRange;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -125,14 +125,15 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
                         .anyMatch(one -> one.tenancy().network() && (source.isEmpty() || one.standing() == ClaimState.DEPLOYED)));
     }
 
-    /** @throws FabricException if a deployment publishes a port outside these ranges */
-    void requirePublishedWithin(List<PortRange> ranges) {
-        List<String> outside = holdings.stream().flatMap(holding -> holding.publicPorts().stream()
-                .filter(port -> ranges.stream().noneMatch(range -> range.contains(port)))
-                .map(port -> port + " of '" + holding.name() + "'")).sorted().toList();
-        if (!outside.isEmpty()) {
-            throw new FabricException(FabricErrorCode.NETWORK_REFUSED, "the public ports would lack " + some(outside)
-                    + "; list what is published too, or first update or remove what publishes it");
+    /** @throws FabricException if the changed table forbids a port that a deployment may publish today, and does */
+    void requirePublishedAllowed(ProjectTable changed) {
+        List<String> lost = holdings.stream().flatMap(holding -> holding.publicPorts().stream()
+                .filter(port -> PublicPortRules.refusal(table, holding.project(), port).isEmpty()
+                        && PublicPortRules.refusal(changed, holding.project(), port).isPresent())
+                .map(port -> port + " of '" + holding.name() + "' in project '" + holding.project() + "'")).sorted().toList();
+        if (!lost.isEmpty()) {
+            throw new FabricException(FabricErrorCode.NETWORK_REFUSED, "the change would take away the public port " + some(lost)
+                    + "; leave what is published to its project, or first update or remove what publishes it");
         }
     }
 

@@ -4,6 +4,7 @@ import io.lazuli.api.access.IsolationApi.Finding;
 import io.lazuli.api.network.NetworkApi;
 import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.project.ProjectTable;
+import io.lazuli.fabric.project.PublicPortRules;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.service.IsolationGaps;
@@ -12,9 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** What {@code lazuli doctor} says of the networks of projects. */
 final class NetworkFindings {
+
+    private static final int MAX_PORT_FINDINGS = 30;
 
     private NetworkFindings() {}
 
@@ -43,7 +47,27 @@ final class NetworkFindings {
                         "deployments of the project " + project + " have their own network, but the project has none",
                         "no stored rule lets their code reach anything outside the cloud",
                         "restore the project, or run 'lazuli project set " + project + "' with --network or --no-network")));
+        if (!table.network().publicPorts().isEmpty() && table.listed().size() > 1) {
+            notes.add(openPorts(table));
+        }
+        holdings.stream().flatMap(holding -> portsOfOthers(table, holding)).limit(MAX_PORT_FINDINGS).forEach(faults::add);
         return new NetworkApi.Examined(own.size(), faults, notes);
+    }
+
+    private static Finding openPorts(ProjectTable table) {
+        return new Finding("the public ports " + Inventory.some(NetworkReplies.texts(table.network().publicPorts()))
+                + " are open to all projects",
+                "one team can take them all, and a public port can set cookies for any host that leads to it",
+                "grant each team its own with 'lazuli network public-ports RANGE --project NAME', and then run "
+                        + "'lazuli network public-ports none'");
+    }
+
+    /** A deploy at the moment of a grant leaves such a port, and so does a restore of the grant. */
+    private static Stream<Finding> portsOfOthers(ProjectTable table, Holding holding) {
+        return holding.publicPorts().stream().flatMap(port -> PublicPortRules.otherGrantee(table, holding.project(), port)
+                .map(grantee -> new Finding(holding.name() + " publishes port " + port + ", which is granted to " + grantee,
+                        "it keeps the port, but a restore would refuse it",
+                        "give the deployment another port, or change the grant with 'lazuli network public-ports'")).stream());
     }
 
     private static Finding shared(String project, Optional<String> tlsRemedy) {

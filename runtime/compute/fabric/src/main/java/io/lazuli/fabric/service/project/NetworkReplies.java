@@ -27,7 +27,8 @@ final class NetworkReplies {
         Stream<SharedPort> received = table.listed().stream()
                 .flatMap(other -> other.rules().shared().stream()).filter(port -> port.withProject().equals(entry.name()));
         return new NetworkApi.OfProject(entry.name(), entry.network(), egress(rules), texts(rules.opened()), listeners,
-                shared(rules.shared().stream()), shared(received));
+                shared(rules.shared().stream()), shared(received),
+                entry.publicPorts().isEmpty() ? null : texts(entry.publicPorts()));
     }
 
     static List<String> egress(ProjectNetwork rules) {

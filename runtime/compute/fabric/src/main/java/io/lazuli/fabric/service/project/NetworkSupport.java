@@ -93,7 +93,7 @@ record NetworkSupport(ServiceContext node, ComputeNodes nodes, NetworkMarker mar
         if (lacksTls()) {
             return CompletableFuture.completedStage(Verdict.lacking(NO_TLS + "; " + IsolationGaps.tlsRemedy(node.config())));
         }
-        return reachesLevel(MAX_LEVEL_POLLS)
+        return reachesLevel(FormatLevel.NETWORKS, MAX_LEVEL_POLLS)
                 .thenApply(reached -> reached ? Verdict.NO_OBJECTION : Verdict.lacking(StoredProjects.NODES_LACK_NETWORKS));
     }
 
@@ -106,20 +106,30 @@ record NetworkSupport(ServiceContext node, ComputeNodes nodes, NetworkMarker mar
     }
 
     CompletionStage<Void> requireLevel() {
-        return reachesLevel(MAX_LEVEL_POLLS).thenAccept(reached -> {
+        return requireLevel(FormatLevel.NETWORKS, StoredProjects.NODES_LACK_NETWORKS);
+    }
+
+    /** An older node would ignore the grants of public ports, and drop them when it stores the projects. */
+    CompletionStage<Void> requireGrantLevel() {
+        return requireLevel(FormatLevel.SHARES,
+                "not every node of the cloud is known to support grants of public ports; upgrade and start all nodes first");
+    }
+
+    private CompletionStage<Void> requireLevel(int level, String refusal) {
+        return reachesLevel(level, MAX_LEVEL_POLLS).thenAccept(reached -> {
             if (!reached) {
-                throw new FabricException(FabricErrorCode.NETWORK_REFUSED, StoredProjects.NODES_LACK_NETWORKS);
+                throw new FabricException(FabricErrorCode.NETWORK_REFUSED, refusal);
             }
         });
     }
 
     /** A new or upgraded cloud reaches the level some seconds after all its nodes understand it. This waits for that. */
-    private CompletionStage<Boolean> reachesLevel(int pollsLeft) {
-        boolean reached = node.formatLevel().hasReached(FormatLevel.NETWORKS);
-        if (reached || pollsLeft == 0 || !new ClusterMembers(node.system()).allUnderstand(FormatLevel.NETWORKS)) {
+    private CompletionStage<Boolean> reachesLevel(int level, int pollsLeft) {
+        boolean reached = node.formatLevel().hasReached(level);
+        if (reached || pollsLeft == 0 || !new ClusterMembers(node.system()).allUnderstand(level)) {
             return CompletableFuture.completedStage(reached);
         }
-        return CompletableFuture.completedStage(pollsLeft - 1).thenComposeAsync(this::reachesLevel,
+        return CompletableFuture.completedStage(pollsLeft - 1).thenComposeAsync(left -> reachesLevel(level, left),
                 CompletableFuture.delayedExecutor(LEVEL_POLL_MILLIS, TimeUnit.MILLISECONDS, node.blocking()));
     }
 

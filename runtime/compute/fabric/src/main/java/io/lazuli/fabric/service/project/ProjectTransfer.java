@@ -14,6 +14,7 @@ import io.lazuli.api.backup.TransferJson;
 import io.lazuli.fabric.backup.FabricCalls;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
+import io.lazuli.fabric.project.RuleList;
 import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.fabric.project.WildcardRules;
 import io.lazuli.kernel.FormatLevel;
@@ -85,6 +86,9 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes, WildcardG
         } else if (saved.hasNetworkSettings()) {
             FabricCalls.await(changes.networks().requireLevel());
         }
+        if (!saved.publicPorts().isEmpty()) {
+            FabricCalls.await(changes.networks().requireGrantLevel());
+        }
         ProjectTable table = FabricCalls.await(projects.table().thenApply(now -> restored(now, saved, options)));
         if (getsWildcards(saved, options)) {
             FabricCalls.await(wildcards.requireFree(saved.name(), saved.wildcards()));
@@ -135,7 +139,7 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes, WildcardG
 
     /**
      * A project that exists keeps its account, and also its settings unless they are to be replaced. It never loses its sandbox,
-     * its network or a wildcard, which also serve code that the backup does not know.
+     * its network, a wildcard or a port, which also serve code that the backup does not know.
      */
     private static ProjectTable restored(ProjectTable table, ProjectEntry saved, RestoreOptions options) {
         if (table.find(saved.name()).isEmpty()) {
@@ -159,7 +163,8 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes, WildcardG
 
     private static ProjectEntry replaced(ProjectEntry entry, ProjectEntry saved) {
         return entry.with(entry.sandbox() || saved.sandbox(), saved.quotas()).withNetwork(entry.network() || saved.network())
-                .withRules(rules(entry.rules(), saved.rules())).granted(saved.wildcards());
+                .withRules(rules(entry.rules(), saved.rules())).granted(saved.wildcards())
+                .withPublicPorts(RuleList.with(entry.publicPorts(), saved.publicPorts()));
     }
 
     @Override

@@ -33,13 +33,16 @@ const fromOutside = ({ outside }) => !outside ? badge('Private', 'ok') : [
     outside.proxyProtocol > 0 && `, PROXY v${outside.proxyProtocol}`),
 ];
 
+const publicPortsOf = ({ publicPorts: granted }, { publicPorts: open }) => !granted ? (open.length > 0 ? codes(open) : 'None')
+  : [codes(granted), detail('Granted to it alone', open.length > 0 && `. Open to all projects: ${open.join(', ')}`)];
+
 const rulesOf = (project, cloud) => facts([
   ['Egress', EGRESS[project.egress[0]] ?? ['Only ', codes(project.egress)]],
   ['Closed', ['The nodes, other projects, metadata services', cloud.closed.length > 0 && [', ', codes(cloud.closed)],
     detail(`Metadata services: ${cloud.metadataServices.join(', ')}`)]],
   ['Opened to it', project.opened.length > 0 ? codes(project.opened) : 'Nothing'],
   ['Shared with it', project.received.length > 0 ? codes(project.received.map(address)) : 'Nothing'],
-  ['Ports it may publish', cloud.publicPorts.length > 0 ? codes(cloud.publicPorts) : 'None'],
+  ['Ports it may publish', publicPortsOf(project, cloud)],
 ]);
 
 /** Gives the cards, and `read(project)`, which fills them. */
