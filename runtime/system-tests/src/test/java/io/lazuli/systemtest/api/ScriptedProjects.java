@@ -14,7 +14,7 @@ final class ScriptedProjects {
 
     private static final ProjectApi.Project BLUE = new ProjectApi.Project("blue", "blue", true, 9, List.of("shop"),
             List.of("trial"), List.of("blue", "photos"), List.of("orders"), new ProjectApi.Quota(2, 10),
-            new ProjectApi.Quota(256, 0), true, null, null);
+            new ProjectApi.Quota(256, 0), true, null, null, null, null, null, null);
     private static final ProjectApi.Moved MOVED = new ProjectApi.Moved("default", "blue", List.of("mind this"));
 
     private ScriptedProjects() {}

@@ -42,6 +42,9 @@ public final class ProjectApi {
             "/accounts/{account}/move", Permission.OWN, MoveAccount.class, Moved.class,
             "Moves a storage account to another project; the caller must own both").on(Target.ACCOUNT);
 
+    /** The bytes of a quota must fit into a long. */
+    private static final long MAX_STORAGE_MIB = Long.MAX_VALUE >> 20;
+
     private ProjectApi() {}
 
     public record OfProject(@InPath @Named(Name.PROJECT) String project) {}
@@ -53,7 +56,11 @@ public final class ProjectApi {
             @InQuery(fallback = "0") @Range Integer maxInstances,
             @InQuery(fallback = "0") @Range Long maxMemoryMib,
             @InQuery("Whether it has its own network; by default it has where the cloud can") Boolean network,
-            @InQuery(value = "The sizes of all its volumes together", fallback = "0") @Range Long maxVolumesMib) {}
+            @InQuery(value = "The sizes of all its volumes together", fallback = "0") @Range Long maxVolumesMib,
+            @InQuery(fallback = "0") @Range Integer maxDatabases,
+            @InQuery(value = "All its databases together", fallback = "0") @Range(max = MAX_STORAGE_MIB) Long maxDatabasesMib,
+            @InQuery(value = "All its images together", fallback = "0") @Range(max = MAX_STORAGE_MIB) Long maxImagesMib,
+            @InQuery(value = "All its snapshots together", fallback = "0") @Range(max = MAX_STORAGE_MIB) Long maxSnapshotsMib) {}
 
     /** What is null stays as it is. */
     public record Change(
@@ -62,7 +69,11 @@ public final class ProjectApi {
             @InQuery("0 removes the quota") @Range Integer maxInstances,
             @InQuery("0 removes the quota") @Range Long maxMemoryMib,
             @InQuery("Its own network, which brings the sandbox; a change restarts all its instances") Boolean network,
-            @InQuery("0 removes the quota") @Range Long maxVolumesMib) {}
+            @InQuery("0 removes the quota") @Range Long maxVolumesMib,
+            @InQuery("0 removes the quota") @Range Integer maxDatabases,
+            @InQuery("0 removes the quota") @Range(max = MAX_STORAGE_MIB) Long maxDatabasesMib,
+            @InQuery("0 removes the quota") @Range(max = MAX_STORAGE_MIB) Long maxImagesMib,
+            @InQuery("0 removes the quota") @Range(max = MAX_STORAGE_MIB) Long maxSnapshotsMib) {}
 
     public record Remove(
             @InPath @Named(Name.PROJECT) String project,
@@ -90,11 +101,14 @@ public final class ProjectApi {
      * @param network whether it has its own
      * @param volumesMib the sizes of its volumes; null like {@code instances}, and if it has neither volumes nor such a quota
      * @param wildcards that are granted to it; null like {@code instances}, and if it has none
+     * @param databaseCount null like {@code instances}, and without such a quota; so are the three sizes that follow
      */
     public record Project(
             String name, String account, boolean sandbox, long createdAtMillis, List<String> deployments,
             List<String> removedDeployments, List<String> accounts, List<String> databases, @Omittable Quota instances,
-            @Omittable Quota memoryMib, boolean network, @Omittable Quota volumesMib, @Omittable List<String> wildcards) {}
+            @Omittable Quota memoryMib, boolean network, @Omittable Quota volumesMib, @Omittable List<String> wildcards,
+            @Omittable Quota databaseCount, @Omittable Quota databasesMib, @Omittable Quota imagesMib,
+            @Omittable Quota snapshotsMib) {}
 
     /** @param limit 0 for none */
     public record Quota(long used, long limit) {}

@@ -239,7 +239,8 @@ final class Setup {
     private void createProject() {
         try {
             ProjectApi.Changed made =
-                    cloud.patient().call(ProjectApi.CREATE, new ProjectApi.Create(project, null, true, null, null, null, null));
+                    cloud.patient().call(ProjectApi.CREATE,
+                            new ProjectApi.Create(project, null, true, null, null, null, null, null, null, null, null));
             madeProject = true;
             console.note("Created the project " + project + ", with the account " + made.project().account() + " and a sandbox.");
             if (made.project().network()) {

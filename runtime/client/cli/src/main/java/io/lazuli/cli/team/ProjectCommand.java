@@ -60,7 +60,8 @@ final class ProjectCommand extends CloudCommand {
         protected void run() {
             Reply<ProjectApi.Changed> made = adminOfCloud().patient().ask(ProjectApi.CREATE, new ProjectApi.Create(
                     Contexts.checkedProject(name), account, !noSandbox, quotas.maxInstances(), quotas.maxMemoryMib(),
-                    noNetwork ? Boolean.FALSE : null, quotas.maxVolumesMib()));
+                    noNetwork ? Boolean.FALSE : null, quotas.maxVolumesMib(), quotas.maxDatabases(), quotas.maxDatabasesMib(),
+                    quotas.maxImagesMib(), quotas.maxSnapshotsMib()));
             quotas.requireApplied(made.value().project());
             print(made, json, answer -> "Created the project " + name + ", with the account " + answer.project().account()
                     + (answer.project().sandbox() ? " and a sandbox" : " and without a sandbox") + "."
@@ -135,10 +136,12 @@ final class ProjectCommand extends CloudCommand {
             }
             ProjectApi.Change change = new ProjectApi.Change(Contexts.checkedProject(name),
                     sandbox || noSandbox ? Boolean.valueOf(sandbox) : null, quotas.maxInstances(), quotas.maxMemoryMib(),
-                    network || noNetwork ? Boolean.valueOf(network) : null, quotas.maxVolumesMib());
-            if (change.equals(new ProjectApi.Change(name, null, null, null, null, null))) {
+                    network || noNetwork ? Boolean.valueOf(network) : null, quotas.maxVolumesMib(), quotas.maxDatabases(),
+                    quotas.maxDatabasesMib(), quotas.maxImagesMib(), quotas.maxSnapshotsMib());
+            if (change.equals(new ProjectApi.Change(name, null, null, null, null, null, null, null, null, null))) {
                 throw new ParameterException(command.commandLine(), "nothing to change: give "
-                        + "--sandbox, --no-sandbox, --network, --no-network, --max-instances, --max-memory or --max-volumes");
+                        + "--sandbox, --no-sandbox, --network, --no-network, --max-instances, --max-memory, --max-volumes, "
+                        + "--max-databases, --max-database-size, --max-images or --max-snapshots");
             }
             Reply<ProjectApi.Changed> changed = adminOfCloud().patient().ask(ProjectApi.CHANGE, change);
             quotas.requireApplied(changed.value().project());

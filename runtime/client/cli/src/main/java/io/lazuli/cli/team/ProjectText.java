@@ -24,9 +24,13 @@ final class ProjectText {
         Table table = new Table("Project", project.name()).row("Sandbox", sandbox(project)).row("Network", network(project))
                 .row("Instances", instances(project)).row("Memory", memory(project)).row("Own account", project.account())
                 .row("Accounts", names(project.accounts())).row("Deployments", names(project.deployments()));
-        if (project.volumesMib() != null) {
-            table.row("Volumes", use(project.volumesMib(), mib -> ByteCount.of(mib * MIB)));
+        addSize(table, "Volumes", project.volumesMib());
+        addSize(table, "Snapshots", project.snapshotsMib());
+        addSize(table, "Images", project.imagesMib());
+        if (project.databaseCount() != null) {
+            table.row("Database count", use(project.databaseCount(), Long::toString));
         }
+        addSize(table, "Database size", project.databasesMib());
         if (project.wildcards() != null) {
             table.row("Wildcards", names(project.wildcards()));
         }
@@ -37,6 +41,12 @@ final class ProjectText {
             table.row("Names kept", names(project.removedDeployments()) + " ('lazuli rm NAME --purge' frees one)");
         }
         return table.toString();
+    }
+
+    private static void addSize(Table table, String label, ProjectApi.Quota quotaMib) {
+        if (quotaMib != null) {
+            table.row(label, use(quotaMib, mib -> ByteCount.of(mib * MIB)));
+        }
     }
 
     private static String sandbox(ProjectApi.Project project) {

@@ -64,7 +64,8 @@ class AccessRulesTest {
     }
 
     private static Project project(String name, boolean sandbox) {
-        return new Project(name, name, sandbox, 0, List.of(), List.of(), List.of(), List.of(), null, null, false, null, null);
+        return new Project(name, name, sandbox, 0, List.of(), List.of(), List.of(), List.of(), null, null, false, null, null,
+                null, null, null, null);
     }
 
     private static Token token(String name, int madeDay, int endDay) {

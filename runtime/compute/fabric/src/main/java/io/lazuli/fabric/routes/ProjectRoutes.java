@@ -28,7 +28,11 @@ public record ProjectRoutes(ProjectService projects) {
                     + network(request.sandbox(), request.network())
                     + (request.maxInstances() == null ? "" : " instances " + request.maxInstances())
                     + (request.maxMemoryMib() == null ? "" : " MiB " + request.maxMemoryMib())
-                    + (request.maxVolumesMib() == null ? "" : " volumes MiB " + request.maxVolumesMib())).strip());
+                    + (request.maxVolumesMib() == null ? "" : " volumes MiB " + request.maxVolumesMib())
+                    + (request.maxDatabases() == null ? "" : " databases " + request.maxDatabases())
+                    + (request.maxDatabasesMib() == null ? "" : " databases MiB " + request.maxDatabasesMib())
+                    + (request.maxImagesMib() == null ? "" : " images MiB " + request.maxImagesMib())
+                    + (request.maxSnapshotsMib() == null ? "" : " snapshots MiB " + request.maxSnapshotsMib())).strip());
             return changed(request.project(), projects.change(request));
         });
         routes.serve(ProjectApi.REMOVE, (request, call) -> {

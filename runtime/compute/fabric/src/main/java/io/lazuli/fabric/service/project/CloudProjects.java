@@ -14,20 +14,23 @@ import io.lazuli.service.databases.DatabaseOwners;
 import io.lazuli.service.projects.Ownership;
 import io.lazuli.service.projects.Project;
 import io.lazuli.service.projects.Projects;
+import io.lazuli.service.projects.StorageGauge;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Reads projects from their document, and what they own from its writers. It keeps nothing.
  *
  * @param homeAccount the one that the roles of the default project get
+ * @param gauges is asked at each call, because some services start later
  */
 record CloudProjects(StoredProjects stored, FabricService fabric, AccountOwners accounts, DatabaseOwners databases,
-        String homeAccount, VolumeLookup volumes) implements Projects {
+        String homeAccount, VolumeLookup volumes, Supplier<List<StorageGauge>> gauges) implements Projects {
 
     @Override
     public CompletionStage<List<Project>> list() {
@@ -68,6 +71,11 @@ record CloudProjects(StoredProjects stored, FabricService fabric, AccountOwners 
             ofDatabases.forEach((database, project) -> owners.put(Resource.database(database), project));
             return new Ownership(owners);
         });
+    }
+
+    /** The requests that call it are limited, and so are its threads. */
+    CompletionStage<StorageSurvey> survey(List<ProjectEntry> entries) {
+        return CompletableFuture.supplyAsync(() -> StorageSurvey.of(entries, gauges.get()), Thread::startVirtualThread);
     }
 
     /** All projects with what they own. */

@@ -3,14 +3,18 @@ package io.lazuli.fabric.service.project;
 import io.lazuli.api.Attempt;
 import io.lazuli.api.Call;
 import io.lazuli.api.Caller;
+import io.lazuli.api.Resource;
 import io.lazuli.api.View;
 import io.lazuli.api.project.ProjectApi;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectService;
+import io.lazuli.fabric.project.ProjectTable;
+import io.lazuli.fabric.volume.Volume;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** The projects as one node offers them. */
 record ClusterProjectService(CloudProjects projects, ProjectChanges changes, Moves moves, WildcardGrants wildcards, Caller caller)
@@ -24,16 +28,23 @@ record ClusterProjectService(CloudProjects projects, ProjectChanges changes, Mov
     @Override
     public CompletionStage<List<ProjectApi.Project>> list() {
         View view = new View(caller, Optional.empty(), Map.of());
-        return projects.inventory().thenCombine(projects.volumes().all(), (inventory, volumes) -> inventory.table().listed()
-                .stream().flatMap(entry -> inventory.describe(entry, projects.accountOf(entry), view, volumes).stream())
-                .toList());
+        return describe(ProjectTable::listed, view);
     }
 
     @Override
     public CompletionStage<ProjectApi.Project> show(String project) {
-        return projects.inventory().thenCombine(projects.volumes().all(), (inventory, volumes) -> {
-            ProjectEntry entry = inventory.table().get(project);
-            return inventory.describe(entry, projects.accountOf(entry), View.ALL, volumes).orElseThrow();
+        return describe(table -> List.of(table.get(project)), View.ALL).thenApply(List::getFirst);
+    }
+
+    private CompletionStage<List<ProjectApi.Project>> describe(Function<ProjectTable, List<ProjectEntry>> which, View view) {
+        CompletionStage<List<Volume>> allVolumes = projects.volumes().all();
+        return projects.inventory().thenCompose(inventory -> {
+            List<ProjectEntry> entries = which.apply(inventory.table());
+            List<ProjectEntry> whole =
+                    entries.stream().filter(entry -> view.sees(Resource.project(entry.name()), entry.name())).toList();
+            return projects.survey(whole).thenCombine(allVolumes, (storage, volumes) -> entries.stream()
+                    .flatMap(entry -> inventory.describe(entry, projects.accountOf(entry), view, volumes, storage).stream())
+                    .toList());
         });
     }
 

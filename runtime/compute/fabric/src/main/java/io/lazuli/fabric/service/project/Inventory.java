@@ -12,6 +12,7 @@ import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.fabric.project.PublicPortRules;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeShares;
+import io.lazuli.service.projects.StorageKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +41,8 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
     }
 
     /** Empty if the caller sees neither the project nor anything in it. */
-    Optional<ProjectApi.Project> describe(ProjectEntry entry, String account, View view, List<Volume> volumes) {
+    Optional<ProjectApi.Project> describe(
+            ProjectEntry entry, String account, View view, List<Volume> volumes, StorageSurvey storage) {
         String name = entry.name();
         List<String> deployments = seen(deployments(name, ClaimState.DEPLOYED), Resource::deployment, name, view);
         List<String> removed = seen(deployments(name, ClaimState.REMOVED), Resource::deployment, name, view);
@@ -56,10 +58,13 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
                 new ProjectApi.Quota(holdingsOf(name).mapToLong(Holding::memoryMib).sum(), entry.quotas().maxMemoryMib());
         ProjectApi.Quota volumesMib =
                 new ProjectApi.Quota(VolumeShares.totalMib(name, volumes, holdings), entry.quotas().maxVolumesMib());
+        Function<StorageKind, ProjectApi.Quota> stored = kind -> whole ? storage.quota(entry, kind).orElse(null) : null;
         return Optional.of(new ProjectApi.Project(name, account, entry.sandbox(), entry.createdAtMillis(), deployments, removed,
                 ownAccounts, ownDatabases, whole ? instances : null, whole ? memoryMib : null, entry.network(),
                 whole && (volumesMib.used() > 0 || volumesMib.limit() > 0) ? volumesMib : null,
-                whole && !entry.wildcards().isEmpty() ? entry.wildcards() : null));
+                whole && !entry.wildcards().isEmpty() ? entry.wildcards() : null,
+                stored.apply(StorageKind.DATABASE_COUNT), stored.apply(StorageKind.DATABASE_BYTES),
+                stored.apply(StorageKind.IMAGE_BYTES), stored.apply(StorageKind.SNAPSHOT_BYTES)));
     }
 
     /** Why the project cannot be removed, if it owns anything beside its own account. */

@@ -7,6 +7,7 @@ import io.lazuli.api.image.ImageNodes;
 import io.lazuli.api.network.NetworkApi;
 import io.lazuli.fabric.account.AccountOwners;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.fabric.routes.NetworkRoutes;
@@ -33,12 +34,16 @@ import io.lazuli.service.projects.DeploymentAccounts;
 import io.lazuli.service.projects.Ownership;
 import io.lazuli.service.projects.ProjectData;
 import io.lazuli.service.projects.Projects;
+import io.lazuli.service.projects.StorageGauge;
+import io.lazuli.service.projects.StorageQuotas;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The projects of the cloud. */
 public final class NodeProjects implements Service {
 
     private static final Duration UPKEEP_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration SURVEY_INTERVAL = Duration.ofSeconds(15);
 
     @Override
     public Descriptor describe() {
@@ -53,7 +58,8 @@ public final class NodeProjects implements Service {
         FabricService fabric = node.require(FabricService.class);
         CloudProjects projects = new CloudProjects(node.require(StoredProjects.class), fabric, node.require(AccountOwners.class),
                 node.require(DatabaseOwners.class), node.require(ConfiguredAccounts.class).home().account(),
-                new VolumeLookup(node.all(VolumeCatalog.class).stream().findFirst(), node.blocking()));
+                new VolumeLookup(node.all(VolumeCatalog.class).stream().findFirst(), node.blocking()),
+                () -> node.all(StorageGauge.class));
         ComputeNodes nodes = new ComputeNodes(node.system());
         NetworkMarker marker = new NetworkMarker(node, projects.stored());
         NetworkSupport networks = new NetworkSupport(node, nodes, marker);
@@ -77,6 +83,7 @@ public final class NodeProjects implements Service {
         node.provide(Hooks.DiagnosisTopic.class, new Hooks.DiagnosisTopic(
                 IsolationApi.WILDCARDS_TOPIC, () -> new IsolationApi.Findings(Blocking.await(wildcards.findings()))));
         node.metrics("projects", reconciler::sample);
+        offerStorageQuotas(node, projects);
         node.backup(ItemKind.PROJECT, new ProjectTransfer(projects, changes, wildcards));
         node.backup(ItemKind.NETWORK, new CloudNetworkTransfer(projects, networks));
         node.routes(routes -> {
@@ -85,5 +92,15 @@ public final class NodeProjects implements Service {
             new ProjectRoutes(new ClusterProjectService(projects, changes, moves, wildcards, Caller.ADMIN)).addTo(routes);
             new NetworkRoutes(new ClusterNetworkService(projects, networks, Caller.ADMIN)).addTo(routes);
         });
+    }
+
+    private static void offerStorageQuotas(ServiceContext node, CloudProjects projects) {
+        node.provide(StorageQuotas.Source.class, name -> projects.stored().read()
+                .thenApply(table -> table.find(name).map(ProjectEntry::storage).orElse(StorageQuotas.NONE)));
+        AtomicReference<StorageSurvey> last = new AtomicReference<>(StorageSurvey.NONE);
+        node.repeat(new Periodic.OnLeader("project-storage", SURVEY_INTERVAL, FormatLevel.SHARES,
+                () -> last.set(StorageSurvey.of(Blocking.await(projects.table()).listed(), projects.gauges().get())),
+                () -> last.set(StorageSurvey.NONE)));
+        node.metrics("project-storage", samples -> last.get().sample(samples));
     }
 }

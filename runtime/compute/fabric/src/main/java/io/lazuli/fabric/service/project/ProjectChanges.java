@@ -17,6 +17,7 @@ import io.lazuli.fabric.service.project.NetworkSupport.Verdict;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.IsolationGaps;
 import io.lazuli.service.network.ProjectNetwork;
+import io.lazuli.service.projects.StorageQuotas;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,8 +54,9 @@ record ProjectChanges(
         ProjectEntry entry = ProjectEntry.open(
                 request.project(), Objects.requireNonNullElseGet(request.account(), () -> accountFor(request.project())),
                 request.sandbox(), new Quotas(request.maxInstances(), request.maxMemoryMib(), request.maxVolumesMib()),
-                stored.clock().epochMillis()).createdBy(requestId);
-        requireLevel(entry.quotas());
+                stored.clock().epochMillis()).createdBy(requestId).withStorage(new StorageQuotas(
+                        request.maxDatabases(), request.maxDatabasesMib(), request.maxImagesMib(), request.maxSnapshotsMib()));
+        requireLevel(entry);
         return stored.read().thenApply(table -> table.added(entry))
                 .thenCompose(possible -> projects.accounts().of(entry.account()))
                 .thenCompose(owner -> {
@@ -166,7 +168,7 @@ record ProjectChanges(
         ProjectEntry after = changed(before, request);
         long begunNanos = projects.stored().clock().nanos();
         boolean getsSandbox = after.sandbox() && !before.sandbox();
-        requireLevel(after.quotas());
+        requireLevel(after);
         List<String> ofVolumes = new ArrayList<>();
         if (before.sandbox() && !after.sandbox()) {
             inventory.requireNoNeedOfSandbox(name);
@@ -186,8 +188,12 @@ record ProjectChanges(
     }
 
     /** A node of an earlier version would drop the quota when it stores the projects. */
-    void requireLevel(Quotas quotas) {
-        if (quotas.maxVolumesMib() != 0 && !projects.stored().level().hasReached(FormatLevel.VOLUMES)) {
+    void requireLevel(ProjectEntry entry) {
+        if (entry.hasStorageQuotas() && !projects.stored().level().hasReached(FormatLevel.SHARES)) {
+            throw new FabricException(FabricErrorCode.UNAVAILABLE, "not every node of the cloud is known to support quotas of "
+                    + "databases, images and snapshots; upgrade and start all nodes first");
+        }
+        if (entry.quotas().maxVolumesMib() != 0 && !projects.stored().level().hasReached(FormatLevel.VOLUMES)) {
             throw new FabricException(FabricErrorCode.UNAVAILABLE,
                     "not every node of the cloud is known to support a quota of volumes; upgrade and start all nodes first");
         }
@@ -197,7 +203,12 @@ record ProjectChanges(
         ProjectEntry changed = entry.with(Objects.requireNonNullElse(request.sandbox(), entry.sandbox()), new Quotas(
                 Objects.requireNonNullElse(request.maxInstances(), entry.quotas().maxInstances()),
                 Objects.requireNonNullElse(request.maxMemoryMib(), entry.quotas().maxMemoryMib()),
-                Objects.requireNonNullElse(request.maxVolumesMib(), entry.quotas().maxVolumesMib())));
+                Objects.requireNonNullElse(request.maxVolumesMib(), entry.quotas().maxVolumesMib())))
+                .withStorage(new StorageQuotas(
+                        Objects.requireNonNullElse(request.maxDatabases(), entry.storage().maxDatabases()),
+                        Objects.requireNonNullElse(request.maxDatabasesMib(), entry.storage().maxDatabasesMib()),
+                        Objects.requireNonNullElse(request.maxImagesMib(), entry.storage().maxImagesMib()),
+                        Objects.requireNonNullElse(request.maxSnapshotsMib(), entry.storage().maxSnapshotsMib())));
         return request.network() == null ? changed : changed.withNetwork(request.network());
     }
 

@@ -30,6 +30,9 @@ import java.util.function.UnaryOperator;
 record ProjectTransfer(CloudProjects projects, ProjectChanges changes, WildcardGrants wildcards) implements ItemTransfer {
 
     private static final int PAGE_PROJECTS = 100;
+    /** An earlier version needs this property. It refuses an item that has it under the other name, and so drops no quota. */
+    private static final String MAX_INSTANCES = "maxInstances";
+    private static final String MAX_INSTANCES_WITH_STORAGE = "maxInstancesWithStorage";
 
     @Override
     public boolean isInUse(FrozenRows rows) {
@@ -50,6 +53,9 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes, WildcardG
      */
     private static ObjectNode properties(ProjectEntry entry) {
         ObjectNode json = ProjectTable.json(entry.withRules(entry.rules().withShared(List.of())));
+        if (entry.hasStorageQuotas()) {
+            json.set(MAX_INSTANCES_WITH_STORAGE, json.remove(MAX_INSTANCES));
+        }
         return entry.network() ? json.remove(List.of("sandbox")) : json;
     }
 
@@ -79,7 +85,7 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes, WildcardG
             throw new BackupException(Reason.FAILED, "not all nodes know projects; upgrade them first");
         }
         ProjectEntry saved = entry(item);
-        FabricCalls.await(projects.table().thenRun(() -> changes.requireLevel(saved.quotas())));
+        FabricCalls.await(projects.table().thenRun(() -> changes.requireLevel(saved)));
         // A machine that lacks a tool keeps nobody from the data. The instances wait for it.
         if (saved.network()) {
             FabricCalls.await(changes.networks().examineCluster().thenApply(verdict -> verdict.required(saved.name())));
@@ -163,7 +169,7 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes, WildcardG
 
     private static ProjectEntry replaced(ProjectEntry entry, ProjectEntry saved) {
         return entry.with(entry.sandbox() || saved.sandbox(), saved.quotas()).withNetwork(entry.network() || saved.network())
-                .withRules(rules(entry.rules(), saved.rules())).granted(saved.wildcards())
+                .withRules(rules(entry.rules(), saved.rules())).granted(saved.wildcards()).withStorage(saved.storage())
                 .withPublicPorts(RuleList.with(entry.publicPorts(), saved.publicPorts()));
     }
 
@@ -171,7 +177,11 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes, WildcardG
     public void abort(String handle) {}
 
     private static ProjectEntry entry(Item item) {
-        ProjectEntry entry = ProjectTable.entry(Name.PROJECT.checked(item.name()), item.properties());
+        ObjectNode json = item.properties().deepCopy();
+        if (json.has(MAX_INSTANCES_WITH_STORAGE)) {
+            json.set(MAX_INSTANCES, json.get(MAX_INSTANCES_WITH_STORAGE));
+        }
+        ProjectEntry entry = ProjectTable.entry(Name.PROJECT.checked(item.name()), json);
         if (!entry.name().equals(Resource.DEFAULT_PROJECT)) {
             Name.ACCOUNT.checked(entry.account());
         }
