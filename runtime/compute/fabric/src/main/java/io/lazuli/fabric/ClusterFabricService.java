@@ -206,9 +206,9 @@ final class ClusterFabricService implements FabricService {
                 .thenCompose(checked -> updates.admitImages(DeploymentState.absent(name), checked))
                 .thenCompose(checked -> databases.bind(DeploymentState.absent(name), HistoryEntry.Cause.DEPLOY, checked, false))
                 .thenApply(DatabaseBinder.Bound::pinned)
-                .thenCompose(checked -> actors.create(name, checked, UUID.randomUUID().toString(), BuildChange.NONE,
-                                () -> store(name, checked, jar))
-                        .thenCompose(state -> updates.noteImages(checked, state)))
+                .thenCompose(checked -> updates.withinImageQuota(DeploymentState.absent(name), checked, () -> actors
+                        .create(name, checked, UUID.randomUUID().toString(), BuildChange.NONE, () -> store(name, checked, jar))
+                        .thenCompose(state -> updates.noteImages(checked, state))))
                 .thenApply(DeploymentInfos::withNothingReady));
     }
 

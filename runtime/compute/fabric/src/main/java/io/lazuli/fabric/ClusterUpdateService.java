@@ -58,6 +58,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -129,13 +130,13 @@ final class ClusterUpdateService implements UpdateService {
         DeploymentState absent = DeploymentState.absent(name);
         return preparer.prepare(absent, Cause.DEPLOY, digest, Overrides.NONE, change)
                 .thenCompose(checked -> admitImages(absent, checked))
-                .thenCompose(checked -> preflight(absent, Cause.DEPLOY, checked, change)
+                .thenCompose(checked -> withinImageQuota(absent, checked, () -> preflight(absent, Cause.DEPLOY, checked, change)
                         .thenCompose(warnings -> databases.bind(absent, Cause.DEPLOY, checked, change.createDatabases())
                                 .thenCompose(bound -> actors
                                         .create(name, bound.pinned(), change.requestId(), change.build(), () -> keep(digest))
                                         .thenCompose(state -> noteImages(checked, state))
                                         .thenApply(state -> new Accepted(Effect.CREATED, 1, warnings)
-                                                .warning(bound.warnings())))));
+                                                .warning(bound.warnings()))))));
     }
 
     @Override
@@ -373,7 +374,8 @@ final class ClusterUpdateService implements UpdateService {
                 .prepare(state, cause, digest, basis.apply(current), change)
                 .thenCompose(checked -> checkHiddenSite(state, cause, checked))
                 .thenCompose(checked -> admitImages(state, checked))
-                .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature())
+                .thenCompose(checked -> withinImageQuota(state, checked, () -> actors
+                        .reached(checked.formatLevel(), checked.feature())
                         .thenCompose(level -> preflight(state, cause, checked, change))
                         .thenCombine(signInWarnings(state, cause, checked),
                                 (general, ofSignIn) -> Stream.concat(general.stream(), ofSignIn.stream()).toList())
@@ -385,7 +387,7 @@ final class ClusterUpdateService implements UpdateService {
                                         .thenApply(accepted -> accepted.warning(warnings).warning(bound.warnings())
                                                 .warning(VolumeAdmission.warnings(before, checked.roles()))
                                                 .warning(cause == Cause.STAGE ? List.of()
-                                                        : NetworkChanges.warnings(state.roles(), checked.roles())))))));
+                                                        : NetworkChanges.warnings(state.roles(), checked.roles()))))))));
     }
 
     private CompletionStage<DeployablePackage> checkHiddenSite(DeploymentState state, Cause cause, DeployablePackage checked) {
@@ -440,6 +442,13 @@ final class ClusterUpdateService implements UpdateService {
     CompletionStage<DeployablePackage> admitImages(DeploymentState state, DeployablePackage checked) {
         return state.packagesNeeded().contains(checked.digest()) ? CompletableFuture.completedStage(checked)
                 : images.admit(actors.requester(), imagesOf(checked)).thenApply(admitted -> checked);
+    }
+
+    /** Runs a request that brings the package to the deployment, unless its images would pass the project's quota. */
+    <T> CompletionStage<T> withinImageQuota(
+            DeploymentState state, DeployablePackage checked, Supplier<CompletionStage<T>> request) {
+        return state.packagesNeeded().contains(checked.digest()) ? request.get()
+                : images.claim(actors.projectOf(state), imagesOf(checked)).thenCompose(claim -> claim.during(request));
     }
 
     <T> CompletionStage<T> noteImages(DeployablePackage deployed, T result) {

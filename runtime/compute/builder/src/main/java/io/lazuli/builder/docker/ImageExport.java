@@ -51,7 +51,7 @@ record ImageExport(ImageStore store, ImageStore.Sender sender, Workspace workspa
     Stored export(String tag, Set<String> volumes, Map<String, Blob> known)
             throws IOException, ImageException, InterruptedException {
         Map<String, Blob> present = new HashMap<>(known);
-        present.values().removeAll(retrying(() -> store.missing(sender, List.copyOf(known.values()))));
+        present.values().removeAll(retrying(() -> store.missing(sender.ofBuildInputs(), List.copyOf(known.values()))));
         Path layout = writeLayout(tag, present.keySet());
         JsonNode built = ImageJson.parse(read(layout, "config.json"), "the image's configuration");
         List<String> diffIds = ImageDocuments.diffIds(built);

@@ -22,9 +22,7 @@ public final class VolumeShares {
      */
     public static Map<String, List<VolumeShare>> stored(
             String project, List<Volume> volumes, List<Holding> holdings, Optional<String> arriving) {
-        Map<String, String> projects = new HashMap<>();
-        holdings.stream().filter(one -> one.standing() != Holding.ClaimState.ARRIVING)
-                .forEach(one -> projects.put(one.name(), one.project()));
+        Map<String, String> projects = projectsByDeployment(holdings);
         holdings.stream().filter(one -> one.project().equals(project)).forEach(one -> projects.put(one.name(), project));
         arriving.ifPresent(name -> projects.put(name, project));
         return volumes.stream()
@@ -44,6 +42,21 @@ public final class VolumeShares {
     public static long totalMib(Map<String, List<VolumeShare>> wanted, Map<String, List<VolumeShare>> stored) {
         return Stream.concat(wanted.keySet().stream(), stored.keySet().stream()).distinct().mapToLong(name ->
                 VolumeShare.totalMib(wanted.getOrDefault(name, List.of()), stored.getOrDefault(name, List.of()))).sum();
+    }
+
+    /** The stored bytes of all snapshots by project, as they were last counted. */
+    public static Map<String, Long> snapshotBytes(List<Volume> volumes, List<Holding> holdings) {
+        Map<String, String> projects = projectsByDeployment(holdings);
+        return volumes.stream().filter(volume -> !volume.isDeleted()).collect(Collectors.groupingBy(
+                volume -> projects.getOrDefault(volume.instance().deployment(), volume.owner().project()),
+                Collectors.summingLong(volume -> volume.history().storedBytes())));
+    }
+
+    private static Map<String, String> projectsByDeployment(List<Holding> holdings) {
+        Map<String, String> projects = new HashMap<>();
+        holdings.stream().filter(one -> one.standing() != Holding.ClaimState.ARRIVING)
+                .forEach(one -> projects.put(one.name(), one.project()));
+        return projects;
     }
 
     private static VolumeShare of(Volume volume) {

@@ -18,12 +18,12 @@ record BlockingPulls(PullRoutes.Puller puller, Backoff retries) implements Image
     @Override
     public PullApi.Progress pull(ImageStore.Sender sender, String reference, String secret, Consumer<PullApi.Progress> onProgress)
             throws InterruptedException {
-        return follow(sender, new PullApi.Pull("", reference, "", secret, false), onProgress);
+        return follow(sender.ofBuildInputs(), new PullApi.Pull("", reference, "", secret, false), onProgress);
     }
 
     @Override
     public PullApi.Progress resolve(ImageStore.Sender sender, String reference, String secret) throws InterruptedException {
-        return follow(sender, new PullApi.Pull("", reference, "", secret, true), progress -> { });
+        return follow(sender.ofBuildInputs(), new PullApi.Pull("", reference, "", secret, true), progress -> { });
     }
 
     private PullApi.Progress follow(ImageStore.Sender sender, PullApi.Pull first, Consumer<PullApi.Progress> onProgress)

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /** Applies the rights and limits of senders to the stored blobs. */
 record CloudImageStore(ImageBlobs blobs, UploadReceipts receipts, ImageReferences references, UploadLimits limits,
-        FormatLevel level, ClusterMembers members) implements ImageStore {
+        FormatLevel level, ClusterMembers members, ImageQuota quota) implements ImageStore {
 
     private static final Duration LEVEL_POLL = Duration.ofMillis(100);
     private static final int MAX_LEVEL_POLLS = 100;
@@ -53,6 +53,9 @@ record CloudImageStore(ImageBlobs blobs, UploadReceipts receipts, ImageReference
                     missing.add(blob);
                 }
             }
+            if (!missing.isEmpty()) {
+                quota.checkUpload(sender, wanted);
+            }
             return missing;
         });
     }
@@ -63,6 +66,7 @@ record CloudImageStore(ImageBlobs blobs, UploadReceipts receipts, ImageReference
         try {
             StoreErrors.explained(() -> {
                 admit(sender, List.of(blob));
+                quota.checkUpload(sender, List.of(blob));
                 return write(sender, blob, bytes);
             });
         } finally {

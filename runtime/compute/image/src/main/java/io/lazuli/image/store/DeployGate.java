@@ -14,13 +14,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Checks every blob at each deploy, because a manifest can also be sent as a plain blob, which nobody examines. */
-record DeployGate(ImageBlobs blobs, UploadReceipts receipts, ImageReferences references, UploadLimits limits)
-        implements ImageAccess {
+record DeployGate(ImageBlobs blobs, UploadReceipts receipts, ImageReferences references, UploadLimits limits,
+        ImageQuota quota) implements ImageAccess {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeployGate.class);
 
@@ -67,6 +69,29 @@ record DeployGate(ImageBlobs blobs, UploadReceipts receipts, ImageReferences ref
             LOG.info("deployed layers count as undeployed until their upload expires: {}", FabricAsking.rootMessage(failure));
             return null;
         });
+    }
+
+    @Override
+    public CompletionStage<Claim> claim(String project, List<ImageOptions> images) {
+        return images.isEmpty() ? CompletableFuture.completedStage(Claim.NONE)
+                : claim(project, () -> images.stream().flatMap(image -> image.manifests().values().stream()));
+    }
+
+    @Override
+    public CompletionStage<Claim> claimForMove(String project, String deployment) {
+        return claim(project, () -> references.ofDeployments((resource, owner) -> resource.name().equals(deployment)).stream()
+                .flatMap(found -> found.images().stream()).flatMap(used -> used.image().manifests().values().stream()));
+    }
+
+    private CompletionStage<Claim> claim(String project, Supplier<Stream<String>> manifests) {
+        return CompletableFuture.supplyAsync(() -> {
+            try {
+                return StoreErrors.explained(() -> quota.claim(project, manifests));
+            } catch (ApiException e) {
+                throw new FabricException(
+                        e.status() == 409 ? FabricErrorCode.QUOTA_EXCEEDED : FabricErrorCode.UNAVAILABLE, e.getMessage(), e);
+            }
+        }, Thread::startVirtualThread);
     }
 
     private static CompletionStage<Void> unlessEmpty(List<ImageOptions> images, Runnable work) {

@@ -18,8 +18,22 @@ import java.util.Set;
  */
 public interface ImageStore {
 
-    /** @param project whose limit of undeployed bytes applies */
-    record Sender(Caller caller, String project) {
+    /**
+     * Who sends or pulls.
+     *
+     * @param project whose limit of undeployed bytes applies
+     * @param withinQuota whether the blobs must fit into the project's quota of images
+     */
+    record Sender(Caller caller, String project, boolean withinQuota) {
+
+        public Sender(Caller caller, String project) {
+            this(caller, project, true);
+        }
+
+        /** For toolchains and base images. They count for the quota only as part of an image that the build makes. */
+        public Sender ofBuildInputs() {
+            return new Sender(caller, project, false);
+        }
 
         public static Sender of(Call call) {
             return of(Requester.of(call));

@@ -16,6 +16,9 @@ import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.projects.ProjectData;
+import io.lazuli.service.projects.StorageGauge;
+import io.lazuli.service.projects.StorageKind;
+import io.lazuli.service.projects.StorageQuotas;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.service.usage.UsageSink;
 import io.lazuli.storage.partition.Partitions;
@@ -48,12 +51,15 @@ public final class NodeImageStore implements Service {
         ImageReferences references = new ImageReferences(blobs, new FabricRows(node.rows()),
                 () -> node.require(PackageSource.class), () -> node.require(FabricService.class));
         UploadLimits limits = new UploadLimits(settings);
-        ImageStore store =
-                new CloudImageStore(blobs, receipts, references, limits, node.formatLevel(), new ClusterMembers(node.system()));
+        ImageQuota quota = new ImageQuota(
+                project -> node.require(StorageQuotas.Source.class).of(project), receipts, references, node.clock());
+        ImageStore store = new CloudImageStore(
+                blobs, receipts, references, limits, node.formatLevel(), new ClusterMembers(node.system()), quota);
 
         node.provide(ImageStore.class, store);
         node.provide(ImageSource.class, new StoredImageSource(blobs));
-        node.provide(ImageAccess.class, new DeployGate(blobs, receipts, references, limits));
+        node.provide(ImageAccess.class, new DeployGate(blobs, receipts, references, limits, quota));
+        node.provide(StorageGauge.class, new StorageGauge(StorageKind.IMAGE_BYTES, quota::usedBytes));
         node.provide(ImageContents.class, new ImageBackup(blobs, receipts, references, node.formatLevel()));
         node.provide(ProjectData.class, resource -> resource.kind() != Resource.Kind.PROJECT
                 ? CompletableFuture.completedStage(null)

@@ -42,6 +42,11 @@ record UploadReceipts(SystemBlobs<RuntimeException> blobs) {
         write(holder.prefix() + blob.digest(), blob, true);
     }
 
+    /** Writes a receipt that keeps no blob. */
+    void writeClaim(Holder holder, Blob blob) {
+        write(holder.prefix() + blob.digest(), blob, false);
+    }
+
     void noteDeployed(Receipt listed) {
         write(listed.name(), listed.blob(), false);
     }

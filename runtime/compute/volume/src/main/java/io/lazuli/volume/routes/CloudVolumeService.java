@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Gathers what a request needs to know, and stores what {@link VolumeRequests} decides. It keeps nothing. */
-record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricService fabric, Hooks.CloudNodes nodes, Clock clock)
-        implements VolumeService {
+record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricService fabric, Hooks.CloudNodes nodes, Clock clock,
+        SnapshotQuota quota) implements VolumeService {
 
     private static final Set<String> PRESENT_STATES = Set.of("up", "joining", "leaving");
 
@@ -85,6 +85,9 @@ record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricServ
     public VolumeApi.Detail order(VolumeApi.PlaceOrder request, Call call) {
         call.note(request.restore() == null ? "snapshot" : "restore of snapshot " + request.restore());
         Found found = find(request, call);
+        if (request.restore() == null && !VolumeRequests.knows(found.volume(), request.requestId())) {
+            quota.check(found.context().projectOf(found.volume()));
+        }
         return update(found, volume -> request.restore() == null
                 ? found.requests().snapshot(volume, request.requestId(), request.note())
                 : found.requests().restore(volume, request.requestId(), request.restore(), request.note())).detail();

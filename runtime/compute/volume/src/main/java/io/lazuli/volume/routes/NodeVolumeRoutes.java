@@ -6,6 +6,9 @@ import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.projects.StorageGauge;
+import io.lazuli.service.projects.StorageKind;
+import io.lazuli.service.projects.StorageQuotas;
 import io.lazuli.volume.keeper.VolumeLosses;
 import io.lazuli.volume.store.VolumePacks;
 import java.util.concurrent.CompletableFuture;
@@ -22,8 +25,11 @@ public final class NodeVolumeRoutes implements Service {
     public void start(ServiceContext node) {
         node.provide(Hooks.SoleCopies.class, (name, up, disk) -> CompletableFuture.supplyAsync(
                 () -> new VolumeLosses(node.require(VolumeCatalog.class).all(), name, up).find(disk), node.blocking()));
+        SnapshotQuota quota = new SnapshotQuota(
+                node.require(StorageQuotas.Source.class), node.require(VolumeCatalog.class), node.require(FabricService.class));
+        node.provide(StorageGauge.class, new StorageGauge(StorageKind.SNAPSHOT_BYTES, projects -> quota.usedBytes()));
         node.routes(routes -> new VolumeRoutes(new CloudVolumeService(node.require(VolumeCatalog.class),
                 new SnapshotFiles(node.require(VolumePacks.class), node.formatLevel(), node.place().directory()),
-                node.require(FabricService.class), node.require(Hooks.CloudNodes.class), node.clock())).addTo(routes));
+                node.require(FabricService.class), node.require(Hooks.CloudNodes.class), node.clock(), quota)).addTo(routes));
     }
 }

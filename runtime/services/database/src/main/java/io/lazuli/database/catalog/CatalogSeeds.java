@@ -28,6 +28,7 @@ record CatalogSeeds(CloudDatabases databases) implements SeededDatabases {
             throw new DatabaseException(Reason.BUSY, "database '" + seedRequest.name() + "' has just been restored; ask again");
         }
         catalog.requireRoomFor(seedRequest.name());
+        databases.quotas().check(catalog, seedRequest.project(), seedRequest.name());
     }
 
     @Override

@@ -27,13 +27,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Makes and deletes databases within their projects. It keeps no state. */
-record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeIntentSync nodes, Passwords passwords)
-        implements Databases {
+record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeIntentSync nodes, Passwords passwords,
+        DatabaseQuotas quotas) implements Databases {
 
     private static final Logger LOG = LoggerFactory.getLogger(CloudDatabases.class);
     private static final int ID_BYTES = 8;
@@ -88,8 +89,12 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeIntentSync
         DatabaseOptions options = DatabaseOptions.NONE.withLocale(locale.map(DatabaseLocale::parse)
                 .orElse(hasOptions() ? DatabaseLocale.UNICODE : DatabaseLocale.C));
         ToIntFunction<EngineChoice> version = engines -> majorVersion.map(engines::exactly).orElseGet(engines::newest);
-        CatalogEntry entry = catalog.read().named(name).orElseGet(
-                () -> add(draft(name, project, Life.LIVE, version, options, Map.of(), requestId)));
+        Catalog stored = catalog.read();
+        CatalogEntry entry = stored.named(name).orElseGet(() -> {
+            CatalogEntry draft = draft(name, project, Life.LIVE, version, options, Map.of(), requestId);
+            quotas.check(stored, project, name);
+            return add(draft);
+        });
         if (!entry.project().equals(project) || !accepted.test(entry)) {
             throw Catalog.taken(name);
         }
@@ -98,7 +103,8 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeIntentSync
 
     /** Returns the database that has the name afterwards. */
     CatalogEntry add(CatalogEntry draft) {
-        CatalogEntry entry = catalog.change(stored -> stored.named(draft.name()).isPresent() ? stored : stored.added(draft))
+        UnaryOperator<Catalog> adding = quotas.adding(draft);
+        CatalogEntry entry = catalog.change(stored -> stored.named(draft.name()).isPresent() ? stored : adding.apply(stored))
                 .named(draft.name()).orElseThrow();
         if (entry.id().equals(draft.id())) {
             // A removal closes its project and then reads the catalog. So one of the two sees the other.
@@ -151,8 +157,9 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeIntentSync
         CatalogEntry draft =
                 draft(seedRequest.name(), seedRequest.project(), Life.HIDDEN, engines -> engines.nearest(majorVersion), options,
                 Map.of(), seedRequest.requestId());
+        UnaryOperator<Catalog> adding = quotas.adding(draft);
         return madeFor(
-                seedRequest, catalog.change(stored -> madeFor(seedRequest, stored).isPresent() ? stored : stored.added(draft)))
+                seedRequest, catalog.change(stored -> madeFor(seedRequest, stored).isPresent() ? stored : adding.apply(stored)))
                 .orElseThrow();
     }
 

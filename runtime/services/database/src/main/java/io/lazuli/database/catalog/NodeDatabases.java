@@ -21,6 +21,9 @@ import io.lazuli.service.ServiceContext;
 import io.lazuli.service.databases.DatabaseOwners;
 import io.lazuli.service.keys.Keyring;
 import io.lazuli.service.periodic.Periodic;
+import io.lazuli.service.projects.StorageGauge;
+import io.lazuli.service.projects.StorageKind;
+import io.lazuli.service.projects.StorageQuotas;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -56,7 +59,13 @@ public final class NodeDatabases implements Service {
                 () -> node.formatLevel().hasReached(FormatLevel.DATABASES), () -> node.require(Supervisors.class));
         Passwords passwords = new Passwords(node.require(Keyring.class));
         NodeIntentSync nodes = new NodeIntentSync(node, catalog);
-        CloudDatabases databases = new CloudDatabases(node, catalog, nodes, passwords);
+        DatabaseQuotas quotas = new DatabaseQuotas(project -> node.require(StorageQuotas.Source.class).of(project),
+                id -> node.require(Supervisors.class).status(id));
+        CloudDatabases databases = new CloudDatabases(node, catalog, nodes, passwords, quotas);
+        node.provide(StorageGauge.class,
+                new StorageGauge(StorageKind.DATABASE_COUNT, projects -> DatabaseQuotas.counts(catalog.read(), projects)));
+        node.provide(StorageGauge.class,
+                new StorageGauge(StorageKind.DATABASE_BYTES, projects -> quotas.sizesBytes(catalog.read(), projects)));
         node.provide(Databases.class, databases);
         node.provide(ServerSetting.Limits.class, limits(node.config()));
         node.provide(SeededDatabases.class, new CatalogSeeds(databases));

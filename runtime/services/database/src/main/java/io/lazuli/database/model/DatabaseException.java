@@ -5,7 +5,7 @@ import io.lazuli.kernel.ServiceRefusal;
 /** A request about a database is refused. The message is for people. */
 public final class DatabaseException extends RuntimeException implements ServiceRefusal {
 
-    public enum Reason { NOT_FOUND, EXISTS, INVALID, NO_ENGINE, CONFLICT, BUSY }
+    public enum Reason { NOT_FOUND, EXISTS, INVALID, NO_ENGINE, CONFLICT, BUSY, QUOTA_EXCEEDED }
 
     private final Reason reason;
 

@@ -54,6 +54,7 @@ public interface Databases {
 
     /**
      * Makes a hidden database of that major version, else of a newer one, and waits until it serves. Its name may be taken.
+     * It is for the restore of a backup, which no quota refuses.
      *
      * @param options as {@link DatabaseOptions#inheritable} gives them
      * @param logins by the names that {@link #logins} takes. The others get new passwords

@@ -10,7 +10,7 @@ public interface SeededDatabases {
     /** A request for a seeded database. Each retry has the same id. */
     record SeedRequest(String name, String project, String requestId) {}
 
-    /** Fails unless the name is free. */
+    /** Fails unless the name is free and the quotas of the project allow one more database. */
     void check(SeedRequest seedRequest);
 
     /** Those that can hold a seed. It fails if too few can hold the other copies. */

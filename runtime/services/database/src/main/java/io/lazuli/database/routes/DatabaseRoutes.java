@@ -152,6 +152,7 @@ public record DatabaseRoutes(DatabaseOperations databases, OptionOperations opti
             case INVALID -> ApiException.invalid(refused.getMessage());
             case NO_ENGINE -> new ApiException(409, "NoDatabaseEngine", refused.getMessage());
             case CONFLICT -> new ApiException(409, "DatabaseConflict", refused.getMessage());
+            case QUOTA_EXCEEDED -> new ApiException(409, "QuotaExceeded", refused.getMessage());
             case BUSY -> new ApiException(503, "DatabaseUnavailable", refused.getMessage());
         };
     }

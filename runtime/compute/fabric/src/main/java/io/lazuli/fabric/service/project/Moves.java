@@ -8,6 +8,7 @@ import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.Holding;
+import io.lazuli.fabric.api.ImageAccess;
 import io.lazuli.fabric.api.Requester;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.service.projects.Departure;
@@ -19,14 +20,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** Takes deployments and accounts to another project. Grants that name them go first, so no crash leaves one in the new one. */
-record Moves(CloudProjects projects, Supplier<List<Departure>> departures) {
+record Moves(CloudProjects projects, Supplier<List<Departure>> departures, ImageAccess images) {
 
     CompletionStage<Moved> deployment(String name, String to, Caller caller) {
         projects.stored().requireLevel();
         return origin(Resource.deployment(name), FabricErrorCode.DEPLOYMENT_NOT_FOUND, to, caller).thenCompose(from ->
                 from.equals(to) ? CompletableFuture.completedStage(new Moved(from, to, List.of()))
-                        : projects.inventory()
-                                .thenCompose(inventory -> move(name, from, inventory.table().get(to), inventory, caller)));
+                        : images.claimForMove(to, name).thenCompose(claim -> claim.during(() -> projects.inventory()
+                                .thenCompose(inventory -> move(name, from, inventory.table().get(to), inventory, caller)))));
     }
 
     private CompletionStage<Moved> move(String name, String from, ProjectEntry to, Inventory inventory, Caller caller) {

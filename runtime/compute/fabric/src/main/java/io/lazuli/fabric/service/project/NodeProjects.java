@@ -7,6 +7,7 @@ import io.lazuli.api.image.ImageNodes;
 import io.lazuli.api.network.NetworkApi;
 import io.lazuli.fabric.account.AccountOwners;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.api.ImageAccess;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.fabric.project.StoredProjects;
@@ -88,7 +89,7 @@ public final class NodeProjects implements Service {
         node.backup(ItemKind.NETWORK, new CloudNetworkTransfer(projects, networks));
         node.routes(routes -> {
             routes.findOwnersBy(() -> projects.ownership().thenApply(Ownership::projects));
-            Moves moves = new Moves(projects, () -> node.all(Departure.class));
+            Moves moves = new Moves(projects, () -> node.all(Departure.class), node.require(ImageAccess.class));
             new ProjectRoutes(new ClusterProjectService(projects, changes, moves, wildcards, Caller.ADMIN)).addTo(routes);
             new NetworkRoutes(new ClusterNetworkService(projects, networks, Caller.ADMIN)).addTo(routes);
         });

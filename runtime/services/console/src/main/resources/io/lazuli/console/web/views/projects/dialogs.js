@@ -11,6 +11,8 @@ const CONSEQUENCES = {
   deployment: 'Its instances restart with the account, sandbox, network and secrets of that project. Grants on it end.',
   account: 'Its data and keys stay as they are, so roll the keys if the old team must lose access. Grants on it end.',
 };
+const QUOTAS =
+  ['maxInstances', 'maxMemoryMib', 'maxVolumesMib', 'maxSnapshotsMib', 'maxImagesMib', 'maxDatabases', 'maxDatabasesMib'];
 
 const quotaField = (label, name, quota) =>
   field({ label, name, type: 'number', min: 1, step: 1, value: quota?.limit || '', placeholder: 'No limit' });
@@ -34,11 +36,14 @@ function settingFields(project) {
   explain();
   return [quotaField('Most instances', 'maxInstances', project?.instances),
     quotaField('Most memory of all instances (MiB)', 'maxMemoryMib', project?.memoryMib),
-    quotaField('Most size of all volumes (MiB)', 'maxVolumesMib', project?.volumesMib), sandbox, network, consequence];
+    quotaField('Most size of all volumes (MiB)', 'maxVolumesMib', project?.volumesMib),
+    quotaField('Most size of all snapshots (MiB)', 'maxSnapshotsMib', project?.snapshotsMib),
+    quotaField('Most size of all images (MiB)', 'maxImagesMib', project?.imagesMib),
+    quotaField('Most databases', 'maxDatabases', project?.databaseCount),
+    quotaField('Most size of all databases (MiB)', 'maxDatabasesMib', project?.databasesMib), sandbox, network, consequence];
 }
 
-const settings = ({ sandbox, maxInstances, maxMemoryMib, maxVolumesMib }) =>
-  ({ sandbox, maxInstances: Number(maxInstances), maxMemoryMib: Number(maxMemoryMib), maxVolumesMib: Number(maxVolumesMib) });
+const settings = values => ({ sandbox: values.sandbox, ...Object.fromEntries(QUOTAS.map(name => [name, Number(values[name])])) });
 
 async function done(title, answer) {
   if (!answer) return undefined;

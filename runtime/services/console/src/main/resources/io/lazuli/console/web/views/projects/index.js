@@ -27,6 +27,13 @@ export const search = async text => knownProjects().filter(({ name }) => name.in
   .map(({ name }) => ({ title: name, detail: 'Project', href: href(['projects', name]) }));
 
 const formatMib = mib => formatBytes(mib * 2 ** 20);
+const STORAGE_QUOTAS = [
+  { label: 'Volumes', key: 'volumesMib', format: formatMib },
+  { label: 'Snapshots', key: 'snapshotsMib', format: formatMib },
+  { label: 'Images', key: 'imagesMib', format: formatMib },
+  { label: 'Databases', key: 'databaseCount', format: formatNumber },
+  { label: 'Size of databases', key: 'databasesMib', format: formatMib },
+];
 const sandboxBadge = ({ sandbox }) => sandbox ? badge('Sandbox', 'ok') : badge('No sandbox');
 const use = (quota, format) => quota ? format(quota.used) + (quota.limit > 0 ? ` of ${format(quota.limit)}` : '') : '–';
 
@@ -66,6 +73,8 @@ async function showProject(view) {
   const owner = may('owner', `project/${name}`);
   const [state, subtitle, trouble] = [h('span'), h('span'), troubleBox()];
   const [instances, memory] = ['Instances', 'Memory'].map(label => stat({ label }));
+  const stored = STORAGE_QUOTAS.map(quota => ({ ...quota, tile: stat({ label: quota.label }) }));
+  const figures = stats(instances, memory);
   const network = networkCards(view);
   const people = owner ? [peopleCard(view, name)] : [];
   let project;
@@ -104,6 +113,9 @@ async function showProject(view) {
       : 'It owns all that was never given to another project.');
     instances.update(figure(project.instances, formatNumber));
     memory.update(figure(project.memoryMib, formatMib));
+    const shown = stored.filter(({ key }) => project[key]);
+    shown.forEach(({ tile, key, format }) => tile.update(figure(project[key], format)));
+    figures.replaceChildren(instances, memory, ...shown.map(({ tile }) => tile));
     owned.update([
       ...project.deployments.map(one => ({ kind: 'deployment', name: one })),
       ...project.accounts.map(one => ({ kind: 'account', name: one, own: one === project.account })),
@@ -128,7 +140,7 @@ async function showProject(view) {
   ];
   view.root.append(
     pageHeader({ title: name, subtitle, badge: state, crumbs: [{ label: 'Projects', href: href(['projects']) }], actions }),
-    trouble, stats(instances, memory), card({ title: 'What it owns', flush: true }, owned),
+    trouble, figures, card({ title: 'What it owns', flush: true }, owned),
     ...people.map(({ element }) => element), ...network.cards);
 }
 
