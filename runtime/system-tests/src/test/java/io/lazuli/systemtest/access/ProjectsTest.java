@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AutoClose;
@@ -193,6 +194,25 @@ class ProjectsTest {
 
         assertEquals(3, project("fenced").instances().limit());
         assertTrue(project("fenced").sandbox());
+    }
+
+    @Test
+    void quotasOfStorageAreSetOneByOneAndComeBackFromABackup() {
+        String backups = files.resolve("with-quotas").toString();
+        cloud.command("project", "create", "bound", "--no-sandbox", "--max-instances", "5", "--max-databases", "2",
+                "--max-database-size", "1G", "--max-images", "2G");
+        cloud.command("project", "set", "bound", "--max-snapshots", "3G");
+        ProjectApi.Project saved = project("bound");
+        assertEquals(List.of(2L, 1_024L, 2_048L, 3_072L), Stream.of(saved.databaseCount(), saved.databasesMib(),
+                saved.imagesMib(), saved.snapshotsMib()).map(ProjectApi.Quota::limit).toList());
+        cloud.command("backup", backups);
+
+        cloud.command("project", "set", "bound", "--max-images", "none", "--max-databases", "9");
+        assertFalse(cloud.command("project", "show", "bound", "--json").json().has("imagesMib"));
+        cloud.command("restore", backups, "--project", "bound", "--replace");
+        assertEquals(saved, project("bound"));
+        Await.until("the quota is a metric", () -> cloud.http("node-1", "GET", "/metrics", "").body().lines()
+                .anyMatch(line -> line.startsWith("lazuli_project_databases_limit{") && line.contains("\"bound\"")));
     }
 
     @Test

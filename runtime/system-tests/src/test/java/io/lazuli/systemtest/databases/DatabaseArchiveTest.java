@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.database.ArchiveApi;
 import io.lazuli.api.database.DatabaseApi;
+import io.lazuli.api.project.ProjectApi;
 import io.lazuli.database.archive.ArchiveStore;
 import io.lazuli.database.engine.Seed;
 import io.lazuli.database.model.Definition;
@@ -34,8 +35,10 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,6 +47,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The archive of the database shop, on one node. Each test goes on with the cloud that the one before has left. */
 @Needs(Prerequisite.POSTGRESQL)
@@ -224,6 +228,49 @@ class DatabaseArchiveTest {
         ArchiveApi.Restore request = new ArchiveApi.Restore(name, from, toMillis, UUID.randomUUID().toString());
         Await.until("the restore has ended", () -> cloud.admin().call(ArchiveApi.RESTORE, request).hasEnded());
         return cloud.admin().call(ArchiveApi.RESTORE, request);
+    }
+
+    @Test
+    @Order(8)
+    void aReachedQuotaRefusesEachKindOfNewDatabaseButNoWriteOrBackup(@TempDir Path files) throws IOException {
+        cloud.command("project", "create", "small", "--no-sandbox", "--max-databases", "1");
+        List<String> names = List.of("part-0", "part-1", "part-2");
+        List<Integer> statuses = names.stream().map(name -> CompletableFuture.supplyAsync(
+                        () -> cloud.run("database", "create", name, "--project", "small").status(), Thread::startVirtualThread))
+                .toList().stream().map(CompletableFuture::join).toList();
+        assertEquals(List.of(0, 1, 1), statuses.stream().sorted().toList());
+        String own = names.get(statuses.indexOf(0));
+        Path app = Files.createDirectory(files.resolve("app"));
+        Files.writeString(app.resolve("service.conf"),
+                "name = app, databases = [more], roles.work { kind = worker, command = [sleep, 3600], instances = 0 }");
+        assertNoNewDatabase("uses 1 of its quota of 1 for the number of databases", own, app);
+
+        cloud.command("project", "set", "small", "--max-databases", "5", "--max-database-size", "1M");
+        Await.until("its size is known", () -> small().databasesMib().used() > 1);
+        assertEquals(new ProjectApi.Quota(1, 5), small().databaseCount());
+        assertNoNewDatabase("'lazuli project set small --max-database-size'", own, app);
+        cloud.command("database", "query", own, "create table written as select 1 n");
+        String backups = files.resolve("backups").toString();
+        cloud.command("backup", backups);
+        cloud.command("restore", backups, "--database", own, "--replace");
+
+        cloud.command("project", "set", "small", "--max-database-size", "none");
+        cloud.command("database", "create", "more", "--project", "small");
+    }
+
+    private static ProjectApi.Project small() {
+        return cloud.admin().call(ProjectApi.SHOW, new ProjectApi.OfProject("small"));
+    }
+
+    private static void assertNoNewDatabase(String words, String original, Path app) {
+        for (String line : List.of("database create more", "database copy " + original + " --as more",
+                "database copy " + original + " --as more --locale C",
+                "database restore " + original + " --as more --to " + Instant.ofEpochMilli(moment()),
+                "deploy " + app + " --create-databases")) {
+            String error = cloud.run((line + " --project small").split(" ")).error();
+            assertTrue(error.contains(words), line + ": " + error);
+        }
+        assertEquals(List.of(original), small().databases());
     }
 
     private static void assertRefused(String words, String from, Long toMillis, String name) {

@@ -14,13 +14,17 @@ import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
 import io.lazuli.testsupport.TestImage;
+import io.lazuli.testsupport.TestSeed;
 import io.lazuli.testsupport.TestTar;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -144,6 +148,64 @@ class ImageCommandsTest {
         assertSays("config blog", "./blog#1");
         cloud.command("swap", "blog");
         assertSays("config blog", "/blog:2");
+    }
+
+    @Test
+    void aQuotaRefusesNewLayersFromEverySourceButNothingThatTheProjectHas() throws IOException {
+        cloud.command("project", "create", "small", "--no-sandbox", "--max-images", "2M");
+        String options = " --project small --port 80 --count web=0 --min-ready 0";
+        Path first = large(1).writeLayout(folder.resolve("first"), "1");
+        Path second = large(2).writeLayout(folder.resolve("second"), "1");
+        Path third = large(3).writeLayout(folder.resolve("third"), "1");
+        assertSays("deploy " + first + " --name album" + options, "Deployed album");
+        assertEquals(0, cloud.run(("deploy " + second + " --name album" + options).split(" ")).status());
+
+        String refusal = "of its quota of 2.0 MiB for images";
+        assertSays("deploy " + third + " --name album" + options, refusal);
+        assertSays("deploy " + third + " --name guest --port 80 --count web=0", "Deployed guest");
+        assertSays("deploy " + third + " --name album" + options, refusal);
+        assertSays("project move deployment/guest small", refusal);
+        HttpServer registry = startRegistry(large(4), "ada:sesame");
+        String address = "127.0.0.1:" + registry.getAddress().getPort();
+        try {
+            cloud.command("registry", "add", address, "--http");
+            Path key = Files.writeString(folder.resolve("key"), "ada:sesame");
+            cloud.command("secret", "set", "key", "--project", "small", "--file", key.toString());
+            String pull = "deploy --name pulled --registry-secret key --image " + address + "/album:4" + options;
+            assertSays(pull, refusal);
+
+            cloud.command("project", "set", "small", "--max-images", "1M");
+            cloud.command("rollback", "album", "--min-ready", "0");
+            assertSays("deploy " + second + " --name twin" + options, "Deployed twin");
+            assertSays("project show small", "2.0 MiB of 1.0 MiB");
+            cloud.command("project", "set", "small", "--max-images", "none");
+            assertSays(pull, "Deployed pulled");
+        } finally {
+            registry.stop(0);
+        }
+    }
+
+    @Test
+    void deploysAtTheSameTimeCannotPassTheQuotaTogether() throws IOException {
+        cloud.command("project", "create", "raced", "--no-sandbox", "--max-images", "1M");
+        List<String> lines = new ArrayList<>();
+        for (int number = 10; number < 13; number++) {
+            lines.add("deploy " + large(number).writeLayout(folder.resolve("raced-" + number), "1") + " --name raced-" + number
+                    + " --project raced --port 80 --count web=0");
+        }
+        List<String> said = lines.stream().map(line -> CompletableFuture.supplyAsync(
+                        () -> cloud.run(line.split(" ")).toString(), Thread::startVirtualThread)).toList()
+                .stream().map(CompletableFuture::join).toList();
+
+        assertEquals(1, said.stream().filter(text -> text.contains("Deployed raced-")).count(), said::toString);
+        assertEquals(2, said.stream().filter(text -> text.contains("of its quota of 1.0 MiB")).count(), said::toString);
+    }
+
+    /** Of 800 kB, which do not compress. */
+    private static TestImage large(int number) {
+        byte[] bytes = new byte[800_000];
+        new Random(TestSeed.get() + number).nextBytes(bytes);
+        return new TestImage().layer(new TestTar().file("noise", 0644, bytes)).command("/noise");
     }
 
     private static HttpServer startRegistry(TestImage image, String login) throws IOException {

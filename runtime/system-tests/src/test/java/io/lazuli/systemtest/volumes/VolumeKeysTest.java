@@ -84,6 +84,24 @@ class VolumeKeysTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
+    void aReachedQuotaRefusesOnlySnapshotsByHand(@TempDir Path hoard, @TempDir Path backups) throws IOException {
+        Files.writeString(hoard.resolve("Procfile"), "worker: head -c 2000000 /dev/urandom >> data/noise; exec sleep 3600");
+        run("project create hoarder --no-sandbox --max-snapshots 1M");
+        run("deploy " + hoard + " --name hoard --project hoarder --volume data --min-ready 0");
+        run("backup " + backups);
+        Await.until("the snapshot is counted", () ->
+                cloud.admin().call(ProjectApi.SHOW, new ProjectApi.OfProject("hoarder")).snapshotsMib().used() > 1);
+
+        refused("of its quota of 1.0 MiB for snapshots", "volume snapshot hoard/worker/0/data");
+        run("set hoard --min-ready 0 WORD=other");
+        run("backup " + backups);
+        assertTrue(run("volume show hoard/worker/0/data --json").json().findValuesAsText("cause").contains("update"));
+        run("project set hoarder --max-snapshots none");
+        run("volume snapshot hoard/worker/0/data");
+    }
+
+    @Test
     @Needs(Prerequisite.BUBBLEWRAP)
     void aVolumeOutsideThePackageKeepsItsSandbox() {
         run("project create boxed --no-network");

@@ -51,7 +51,7 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes, WildcardG
      * Shared ports are saved with their deployments. A network implies the sandbox. Without that field an earlier version refuses
      * the item, which it would otherwise restore on the shared network.
      */
-    private static ObjectNode properties(ProjectEntry entry) {
+    static ObjectNode properties(ProjectEntry entry) {
         ObjectNode json = ProjectTable.json(entry.withRules(entry.rules().withShared(List.of())));
         if (entry.hasStorageQuotas()) {
             json.set(MAX_INSTANCES_WITH_STORAGE, json.remove(MAX_INSTANCES));
@@ -176,7 +176,7 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes, WildcardG
     @Override
     public void abort(String handle) {}
 
-    private static ProjectEntry entry(Item item) {
+    static ProjectEntry entry(Item item) {
         ObjectNode json = item.properties().deepCopy();
         if (json.has(MAX_INSTANCES_WITH_STORAGE)) {
             json.set(MAX_INSTANCES, json.get(MAX_INSTANCES_WITH_STORAGE));
