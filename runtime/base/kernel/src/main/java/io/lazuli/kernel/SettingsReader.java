@@ -85,7 +85,7 @@ public final class SettingsReader {
 
     /** A size such as {@code 64 KiB} or {@code 128 MiB}, in bytes. */
     public long bytesIn(String key, long minBytes, long maxBytes) {
-        long bytes = quantity(key, Quantity.SIZE, "a size such as 64 KiB, 512M or 1.5 GiB", Config::getBytes);
+        long bytes = quantity(key, Quantity.SIZE, "a size such as 64 KiB, 512M or 1.5 GiB", Quantity::bytes);
         return within(key, Quantity.SIZE, bytes, minBytes, maxBytes, " bytes");
     }
 

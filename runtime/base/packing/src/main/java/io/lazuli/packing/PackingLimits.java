@@ -16,7 +16,7 @@ public final class PackingLimits {
     static final int MAX_PATH_BYTES = 3_000;
     static final int MAX_TARGET_BYTES = 1_023;
     /** Of a file that is read for the roles or for what stays out. */
-    static final int MAX_TEXT_BYTES = 256 << 10;
+    public static final int MAX_TEXT_BYTES = 256 << 10;
 
     private static final int MAX_UNPACKED_RATIO = 5;
 

@@ -9,11 +9,12 @@ import com.typesafe.config.ConfigIncluderFile;
 import com.typesafe.config.ConfigIncluderURL;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
-import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.parser.ConfigDocumentFactory;
 import io.lazuli.kernel.config.ConfigFile;
+import io.lazuli.packing.hocon.BoundedHocon;
+import io.lazuli.packing.hocon.HoconLimits;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -25,11 +26,28 @@ public final class ServiceConfText {
 
     private ServiceConfText() {}
 
-    /** @throws ConfigException whose message begins with {@code origin} */
+    /** @throws ConfigException whose message begins with {@code origin}, also for a text that expands too far */
     public static ConfigObject parse(String text, String origin) {
-        return ConfigFile.parse(text, ConfigParseOptions.defaults()
-                        .setSyntax(ConfigSyntax.CONF).setOriginDescription(origin).setIncluder(new NoIncludes()))
-                .resolve(ConfigResolveOptions.noSystem()).root();
+        return parse(text, origin, HoconLimits.FILE);
+    }
+
+    public static ConfigObject parse(String text, String origin, HoconLimits limits) {
+        return ConfigFile.parse(text, each -> BoundedHocon.parse(each, options(origin), limits));
+    }
+
+    /** Whether a valid text has a value such as {@code 1,5G}, which HOCON itself does not take. */
+    public static boolean hasUnquotedComma(String text) {
+        try {
+            BoundedHocon.parse(text, options(RoleFinder.SERVICE_CONF), HoconLimits.FILE);
+            return false;
+        } catch (ConfigException.Parse e) {
+            return true;
+        }
+    }
+
+    private static ConfigParseOptions options(String origin) {
+        return ConfigParseOptions.defaults().setSyntax(ConfigSyntax.CONF).setOriginDescription(origin)
+                .setIncluder(new NoIncludes());
     }
 
     /** The keys of each role, by its name. A node checks them. */

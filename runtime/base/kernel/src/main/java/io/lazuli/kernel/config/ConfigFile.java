@@ -12,6 +12,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Parses a configuration file in any {@link TextEncoding}. The library by itself reads only UTF-8. */
@@ -54,10 +55,15 @@ public final class ConfigFile {
 
     /** Parses HOCON, and also takes a value such as {@code 1,5G}, which for HOCON ends at its comma. */
     public static Config parse(String text, ConfigParseOptions options) {
+        return parse(text, each -> ConfigFactory.parseString(each, options));
+    }
+
+    /** The same with another parser, which may be called twice. */
+    public static <T> T parse(String text, Function<String, T> parser) {
         try {
-            return ConfigFactory.parseString(text, options);
+            return parser.apply(text);
         } catch (ConfigException.Parse e) {
-            return ConfigFactory.parseString(withQuotedCommas(text), options);
+            return parser.apply(withQuotedCommas(text));
         }
     }
 

@@ -23,6 +23,18 @@ public enum Quantity {
     private static final Pattern USUAL =
             Pattern.compile("\\d+(\\.\\d+)? ?(|b|ms|s|m|h|d|[KMG]iB|(millisecond|second|minute|hour|day)s?)|[\\d.]+\\.\\d\\d?");
 
+    private static final int MAX_SIZE_CHARS = 1_000;
+    private static final Pattern HUGE_EXPONENT = Pattern.compile("[eE][-+]?0*+\\p{Nd}{4}");
+
+    /** As {@link Config#getBytes}, which would compute all digits of a size such as {@code 1e999999999 M}. */
+    public static long bytes(Config config, String path) {
+        String text = config.getString(path);
+        if (text.length() > MAX_SIZE_CHARS || HUGE_EXPONENT.matcher(text).find()) {
+            throw new ConfigException.BadValue(config.getValue(path).origin(), path, "the size has too many digits");
+        }
+        return config.getBytes(path);
+    }
+
     /** The kind of a key that has this default. */
     public static Optional<Quantity> ofDefault(ConfigValue value) {
         if (value.unwrapped() instanceof Integer || value.unwrapped() instanceof Long) {
@@ -83,7 +95,7 @@ public enum Quantity {
             Object read = switch (this) {
                 case COUNT -> config.getNumber(path);
                 case DURATION -> config.getDuration(path);
-                case SIZE -> config.getBytes(path);
+                case SIZE -> bytes(config, path);
             };
             return read != null;
         } catch (ConfigException e) {

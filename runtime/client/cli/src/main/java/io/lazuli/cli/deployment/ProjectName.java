@@ -2,13 +2,14 @@ package io.lazuli.cli.deployment;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigParseOptions;
 import io.lazuli.api.Name;
 import io.lazuli.cli.terminal.CliException;
-import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.TextEncoding;
 import io.lazuli.packing.JavaArchive;
+import io.lazuli.packing.PackingLimits;
+import io.lazuli.packing.ServiceConfText;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
@@ -65,7 +66,7 @@ public final class ProjectName {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             ZipEntry entry = Stream.of(JavaArchive.SERVICE_CONF, JavaArchive.WAR_SERVICE_CONF).map(zip::getEntry)
                     .filter(Objects::nonNull).findFirst().orElse(null);
-            return nameIn(entry == null ? new byte[0] : zip.getInputStream(entry).readAllBytes()).orElseGet(() -> of(project));
+            return (entry == null ? Optional.<String>empty() : nameIn(zip.getInputStream(entry))).orElseGet(() -> of(project));
         } catch (IOException | ConfigException e) {
             throw new CliException("cannot read the service.conf of " + jar + ": " + e.getMessage());
         }
@@ -76,15 +77,21 @@ public final class ProjectName {
         Optional<Path> conf = Stream.of(JavaArchive.SERVICE_CONF, "service.conf").map(folder::resolve)
                 .filter(Files::isRegularFile).findFirst();
         try {
-            return nameIn(conf.isEmpty() ? new byte[0] : Files.readAllBytes(conf.get()))
+            return (conf.isEmpty() ? Optional.<String>empty() : nameIn(Files.newInputStream(conf.get())))
                     .orElseGet(() -> ofDeployment(Objects.toString(folder.getFileName(), "")));
         } catch (IOException | ConfigException e) {
             throw new CliException("cannot read " + conf.orElse(folder) + ": " + e.getMessage());
         }
     }
 
-    private static Optional<String> nameIn(byte[] serviceConf) {
-        Config service = ConfigFile.parse(TextEncoding.decode(serviceConf), ConfigParseOptions.defaults());
-        return service.root().containsKey("name") ? Optional.of(service.resolve().getString("name")) : Optional.empty();
+    private static Optional<String> nameIn(InputStream serviceConf) throws IOException {
+        try (serviceConf) {
+            byte[] bytes = serviceConf.readNBytes(PackingLimits.MAX_TEXT_BYTES + 1);
+            if (bytes.length > PackingLimits.MAX_TEXT_BYTES) {
+                throw new IOException("it has more than " + PackingLimits.MAX_TEXT_BYTES + " bytes");
+            }
+            Config service = ServiceConfText.parse(TextEncoding.decode(bytes), "service.conf").toConfig();
+            return service.root().containsKey("name") ? Optional.of(service.getString("name")) : Optional.empty();
+        }
     }
 }

@@ -2,11 +2,10 @@ package io.lazuli.cli.deployment;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
 import io.lazuli.api.Resource;
 import io.lazuli.api.access.AccessApi;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.packing.ServiceConfText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +62,7 @@ record SetupConf(List<String> grants, boolean ownersGroup) {
             throw invalid("it may have neither includes nor substitutions");
         }
         try {
-            Config conf = ConfigFactory.parseString(code, ConfigParseOptions.defaults().setOriginDescription(PATH));
+            Config conf = ServiceConfText.parse(code, PATH).toConfig();
             for (String key : conf.root().keySet()) {
                 if (!key.equals(GRANTS) && !key.equals(OWNERS_GROUP)) {
                     throw invalid("its keys are " + GRANTS + " and " + OWNERS_GROUP + ", not '" + key + "'");

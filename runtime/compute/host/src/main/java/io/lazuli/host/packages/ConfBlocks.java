@@ -12,6 +12,9 @@ import java.util.List;
  */
 final class ConfBlocks {
 
+    /** As far as the block of a role. */
+    private static final int MAX_PATH_ELEMENTS = 2;
+
     private final String text;
     private final List<List<String>> paths = new ArrayList<>();
     private final Deque<Integer> openedElements = new ArrayDeque<>();
@@ -23,7 +26,7 @@ final class ConfBlocks {
         this.text = text;
     }
 
-    /** The path of each block; a block that is no key's (a list's element, the root's braces) adds nothing to its path. */
+    /** The paths of the outer blocks. A block without a key (a list's element, the root's braces) adds nothing to its path. */
     static List<List<String>> paths(String text) {
         return new ConfBlocks(text).scan();
     }
@@ -69,7 +72,7 @@ final class ConfBlocks {
         List<String> elements = written.isEmpty() ? List.of() : elements(written);
         path.addAll(elements);
         openedElements.push(elements.size());
-        if (!elements.isEmpty()) {
+        if (!elements.isEmpty() && path.size() <= MAX_PATH_ELEMENTS) {
             paths.add(List.copyOf(path));
         }
         key.setLength(0);
@@ -86,9 +89,12 @@ final class ConfBlocks {
         return written.contains("=") || written.contains("$") ? List.of(written) : ConfigUtil.splitPath(written);
     }
 
+    /** It drops the blanks at the end, so that many empty lines take linear time. */
     private boolean endsWithSeparator() {
-        String written = key.toString().strip();
-        return written.endsWith("=") || written.endsWith(":");
+        while (!key.isEmpty() && Character.isWhitespace(key.charAt(key.length() - 1))) {
+            key.setLength(key.length() - 1);
+        }
+        return !key.isEmpty() && "=:".indexOf(key.charAt(key.length() - 1)) >= 0;
     }
 
     private void keepUntil(int end) {

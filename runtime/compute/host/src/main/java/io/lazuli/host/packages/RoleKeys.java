@@ -10,6 +10,8 @@ import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.kernel.config.Spelling;
 import io.lazuli.packing.ServiceConfText;
+import io.lazuli.packing.hocon.HoconLimitException;
+import io.lazuli.packing.hocon.HoconLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,7 +87,9 @@ public final class RoleKeys {
             return ConfigValueFactory.fromAnyRef(text, "--key");
         }
         try {
-            return ServiceConfText.parse("list = " + (text.isBlank() ? "[]" : text), "--key").get("list");
+            return ServiceConfText.parse("list = " + (text.isBlank() ? "[]" : text), "--key", HoconLimits.VALUE).get("list");
+        } catch (HoconLimitException e) {
+            throw new InvalidPackageException(Code.INVALID_SERVICE_CONF, "'" + key + "' of " + e.getMessage());
         } catch (ConfigException e) {
             throw new InvalidPackageException(Code.INVALID_SERVICE_CONF, "'" + key + "' is no valid list; put each word in double"
                     + " quotes, as in --key 'ROLE." + key + "=[\"one\", \"two\"]'");

@@ -1,13 +1,8 @@
 package io.lazuli.host.packages;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
-import com.typesafe.config.ConfigParseOptions;
-import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValueFactory;
-import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.Quantity;
 import io.lazuli.packing.ServiceConfText;
 import io.lazuli.packing.image.ImageLock;
@@ -29,11 +24,11 @@ public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
     /** Memory is never doubted: of the two readings of {@code 1.125G}, one is beyond its limits. */
     private static final String MEMORY = "memory";
 
-    /** Only for a text from which a manifest was made. That has refused includes. */
+    /** Only for a text from which a manifest was made. */
     public static RoleQuantities of(String serviceConf) {
         List<String> warnings = new ArrayList<>();
         List<String> newForms = new ArrayList<>();
-        Config config = ConfigFile.parse(serviceConf, ConfigParseOptions.defaults()).resolve(ConfigResolveOptions.noSystem());
+        Config config = ServiceConfText.parse(serviceConf, ServiceConf.PATH).toConfig();
         for (String role : new TreeSet<>(config.getObject("roles").keySet())) {
             for (String key : new TreeSet<>(config.getObject("roles." + role).keySet())) {
                 String path = "roles." + role + "." + key;
@@ -56,9 +51,7 @@ public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
                 });
             }
         }
-        try {
-            ConfigFactory.parseString(serviceConf);
-        } catch (ConfigException.Parse e) {
+        if (ServiceConfText.hasUnquotedComma(serviceConf)) {
             newForms.add("a comma within a value that has no quotes");
         }
         return new RoleQuantities(List.copyOf(warnings), newForms.stream().findFirst());
@@ -110,7 +103,7 @@ public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
     }
 
     private static boolean hasKey(String serviceConf, Predicate<String> wanted) {
-        Config config = ConfigFile.parse(serviceConf, ConfigParseOptions.defaults()).resolve(ConfigResolveOptions.noSystem());
+        Config config = ServiceConfText.parse(serviceConf, ServiceConf.PATH).toConfig();
         return config.getObject("roles").keySet().stream().flatMap(role -> config.getObject("roles." + role).keySet().stream())
                 .anyMatch(wanted);
     }

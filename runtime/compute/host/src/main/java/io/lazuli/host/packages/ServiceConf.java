@@ -58,6 +58,8 @@ final class ServiceConf {
             .flatMap(List::stream).collect(Collectors.toUnmodifiableSet());
     private static final Config DEFAULTS = ConfigFactory.parseMap(Map.of(
             "instances", 1, "stop-timeout", PackageLimits.DEFAULT_STOP_TIMEOUT_MILLIS + " ms", "required-settings", List.of()));
+    /** The library quotes whole values in its messages. */
+    private static final int MAX_MESSAGE_CHARS = 2_000;
     private static final long MIB = 1L << 20;
 
     private ServiceConf() {}
@@ -345,6 +347,7 @@ final class ServiceConf {
     }
 
     private static String oneLine(String message) {
-        return message == null ? "cannot be read" : message.replaceAll("\\s+", " ");
+        return message == null ? "cannot be read"
+                : message.substring(0, Math.min(message.length(), MAX_MESSAGE_CHARS)).replaceAll("\\s+", " ");
     }
 }
