@@ -36,6 +36,11 @@ public interface Caller {
     /** Whether any grant includes the permission, whatever its scope. */
     boolean mayAnywhere(Permission needed);
 
+    /** With whom it shares a node's limits, such as {@code project/shop}. It is empty for an owner of the cloud. */
+    default Optional<String> tenant() {
+        return Optional.empty();
+    }
+
     /** Who has signed in at the issuer, and when the token or cookie was issued. */
     record SignIn(String principalId, long issuedAtMillis) {}
 

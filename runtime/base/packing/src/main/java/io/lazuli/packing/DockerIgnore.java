@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,6 +18,7 @@ final class DockerIgnore {
 
     static final String FILE = ".dockerignore";
 
+    private final IgnoreBudget budget = new IgnoreBudget(FILE);
     private final List<Line> lines;
 
     /** @param names of the pattern */
@@ -44,13 +44,13 @@ final class DockerIgnore {
         lines = text.lines().filter(line -> !line.startsWith("#")).flatMap(line -> parse(line.strip()).stream()).toList();
     }
 
-    private static Optional<Line> parse(String line) {
+    private Optional<Line> parse(String line) {
         boolean negated = line.startsWith("!");
         // For Docker, "**.log" matches in every folder, and only ^ inverts a bracket.
         String pattern = line.substring(negated ? 1 : 0).strip().replaceFirst("^\\*\\*(?=[^/*])", "**/*")
                 .replaceAll("(?<!\\\\)\\[!", "[\\\\!");
         return Links.resolve("./" + pattern, any -> null).filter(clean -> !clean.isEmpty()).flatMap(clean ->
-                IgnoreRule.parse("/" + clean, 0, new LongAdder()).map(rule -> new Line(negated, Tree.names(clean), rule)));
+                IgnoreRule.parse("/" + clean, 0, budget.steps()).map(rule -> new Line(negated, Tree.names(clean), rule)));
     }
 
     boolean excludes(List<String> path) {
@@ -61,6 +61,14 @@ final class DockerIgnore {
         return new Item.Folder(() -> kept(top, List.of()));
     }
 
+    private void checkBudget() throws IOException {
+        try {
+            budget.check();
+        } catch (PackingException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
     private SortedMap<String, Item> kept(Item.Folder folder, List<String> above) throws IOException {
         SortedMap<String, Item> items = folder.listing().list();
         if (Selection.isDataOfCloud(items)) {
@@ -68,6 +76,7 @@ final class DockerIgnore {
         }
         SortedMap<String, Item> kept = new TreeMap<>();
         for (Map.Entry<String, Item> entry : items.entrySet()) {
+            checkBudget();
             String name = entry.getKey();
             List<String> path = Stream.concat(above.stream(), Stream.of(name)).toList();
             if (!excludes(path) || name.equals(Selection.IGNORE_FILE)) {

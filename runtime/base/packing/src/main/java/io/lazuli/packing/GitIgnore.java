@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,11 +30,14 @@ final class GitIgnore {
     /** Marks a virtual environment of Python, which works only where it was made. Newer ones ignore themselves. */
     private static final String VIRTUAL_ENVIRONMENT = "pyvenv.cfg";
     private static final int MAX_NAMED = 5;
+    /** Of the patterns of all files above an item. Each character is an object in the heap. */
+    private static final int MAX_RULE_CHARS = 300_000;
     private static final Repository NO_REPOSITORY = new Repository(Collections.emptyNavigableMap(), false);
 
     private final Optional<Path> disk;
     private final Map<String, String> environment;
     private final NavigableSet<String> wanted;
+    private final IgnoreBudget budget = new IgnoreBudget(FILE);
     private final Set<String> leftOut = new TreeSet<>();
     private final Set<String> warnings = new TreeSet<>();
     private final Set<String> trackedFiles = new TreeSet<>();
@@ -59,17 +61,24 @@ final class GitIgnore {
             return new Position(repository, List.of(), List.of(), false);
         }
 
-        Position with(Item patterns) throws IOException, PackingException {
+        Position with(Item patterns, IgnoreBudget budget) throws IOException, PackingException {
             if (!(patterns instanceof Item.File file)) {
                 return this;
             }
-            Stream<IgnoreRule> own = repository.folded(Tree.text(FILE, file)).lines()
-                    .flatMap(line -> IgnoreRule.parse(line, names.size(), new LongAdder()).stream());
+            List<String> lines = repository.folded(Tree.text(FILE, file)).lines()
+                    .filter(line -> !line.isEmpty() && !line.startsWith("#")).toList();
+            if (Stream.concat(rules.stream().map(IgnoreRule::text), lines.stream()).mapToInt(line -> line.length() + 1).sum()
+                    > MAX_RULE_CHARS) {
+                throw PackingException.tooLarge("the patterns of Git in '" + String.join("/", names) + "/' and above it have more"
+                        + " than " + MAX_RULE_CHARS + " characters");
+            }
+            Stream<IgnoreRule> own =
+                    lines.stream().flatMap(line -> IgnoreRule.parse(line, names.size(), budget.steps()).stream());
             return new Position(repository, names, Stream.concat(rules.stream(), own).toList(), ignored);
         }
 
-        Position with(Path patterns) throws IOException, PackingException {
-            return Files.isReadable(patterns) ? with(DiskFolder.itemAt(patterns)) : this;
+        Position with(Path patterns, IgnoreBudget budget) throws IOException, PackingException {
+            return Files.isReadable(patterns) ? with(DiskFolder.itemAt(patterns), budget) : this;
         }
 
         Position child(String name, boolean folder) {
@@ -119,11 +128,11 @@ final class GitIgnore {
         }
         Position position = Position.topOf(new Repository(tracked.orElseGet(TreeMap::new), git.ignoresCase()));
         for (Path file : git.excludeFiles()) {
-            position = position.with(file);
+            position = position.with(file, budget);
         }
         for (Path above = git.top(); !above.equals(git.folder()); ) {
             Path name = git.folder().getName(above.getNameCount());
-            position = position.with(above.resolve(FILE)).child(FileNameDecoder.of(name), true);
+            position = position.with(above.resolve(FILE), budget).child(FileNameDecoder.of(name), true);
             above = above.resolve(name);
         }
         // A folder that a repository ignores as a whole is no part of it.
@@ -151,9 +160,12 @@ final class GitIgnore {
             warnings.add("The virtual environment " + path + " is not sent.");
             return new TreeMap<>();
         }
-        Position here = positionIn(items, path, outer).with(items.get(FILE));
+        Position here = positionIn(items, path, outer).with(items.get(FILE), budget);
         SortedMap<String, Item> kept = new TreeMap<>();
-        items.forEach((name, item) -> {
+        for (Map.Entry<String, Item> entry : items.entrySet()) {
+            budget.check();
+            String name = entry.getKey();
+            Item item = entry.getValue();
             String inner = FileNameDecoder.join(path, name);
             Position child = here.child(name, item instanceof Item.Folder);
             if (!(item instanceof Item.Folder) && child.isTracked()) {
@@ -166,7 +178,7 @@ final class GitIgnore {
             } else if (!name.equals(GitCheckout.DIRECTORY)) {
                 kept.put(name, item instanceof Item.Folder below ? filter(below, inner, child) : item);
             }
-        });
+        }
         return kept;
     }
 

@@ -24,7 +24,9 @@ final class ListingBudget implements DiskFolder.Observer {
 
     @Override
     public void listed(String path, Item item) throws ExceededException {
-        chars += path.length() + (item instanceof Item.Link link ? link.target().length() : 0);
+        int itemChars = path.length() + (item instanceof Item.Link link ? link.target().length() : 0);
+        ListingPool.chargeItem(itemChars);
+        chars += itemChars;
         bytes += item instanceof Item.File file ? Math.min(file.bytes(), MAX_BYTES + 1) : 0;
         if (++items > PackingLimits.MAX_ITEMS || chars > PackingLimits.MAX_ALL_PATHS_CHARS || bytes > MAX_BYTES) {
             throw new ExceededException();

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -19,15 +18,13 @@ final class Selection {
     private static final String ENV = ".env";
     /** Of the patterns of all files above an item. Each character is an object in the heap. */
     private static final int MAX_RULE_CHARS = 64 << 10;
-    /** Of all matches together. It is about what 300 patterns with a star need for the largest folder. */
-    private static final long MAX_STEPS = 3_000_000_000L;
     private static final int MAX_NAMED = 5;
 
     private final Tree tree = new Tree();
     private final Predicate<List<String>> entered;
     private final Predicate<String> tracked;
     private final List<String> leftOut = new ArrayList<>();
-    private final LongAdder steps = new LongAdder();
+    private final IgnoreBudget budget = new IgnoreBudget(IGNORE_FILE);
     private int ignored;
     private boolean leftOutEnv;
 
@@ -69,10 +66,7 @@ final class Selection {
         for (Map.Entry<String, Item> entry : items.entrySet()) {
             List<String> names = new ArrayList<>(above);
             names.add(entry.getKey());
-            if (steps.sum() > MAX_STEPS) {
-                throw PackingException.tooLarge("the patterns in " + IGNORE_FILE + " take too long for so many files; "
-                        + "write fewer or simpler ones");
-            }
+            budget.check();
             if (isKept(names, entry.getValue(), rules)) {
                 tree.add(String.join("/", names), entry.getValue());
                 if (entry.getValue() instanceof Item.Folder inner && entered.test(names)) {
@@ -98,7 +92,7 @@ final class Selection {
                     + " characters");
         }
         return Stream.concat(inherited.stream(),
-                lines.stream().flatMap(line -> IgnoreRule.parse(line, folder.size(), steps).stream())).toList();
+                lines.stream().flatMap(line -> IgnoreRule.parse(line, folder.size(), budget.steps()).stream())).toList();
     }
 
     private boolean isKept(List<String> names, Item item, List<IgnoreRule> rules) {

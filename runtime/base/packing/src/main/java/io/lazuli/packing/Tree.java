@@ -24,11 +24,15 @@ public final class Tree {
     private static final Pattern DRIVE = Pattern.compile("[A-Za-z]:.*", Pattern.DOTALL);
     private static final int SHOWN_CHARS = 80;
     private static final int HEAD_BYTES = 1 << 10;
+    /** Of all digests together, since many paths can lead to one folder. An empty file takes time too. */
+    private static final long MAX_DIGESTED_BYTES = 20L << 30;
+    private static final int BYTES_PER_DIGESTED_ITEM = 4 << 10;
 
     /** All folders by their paths. */
     private final Map<String, SortedMap<String, Item>> folders = new HashMap<>(Map.of("", new TreeMap<>()));
     private int items;
     private long pathChars;
+    private long digestedBytes;
 
     Tree() {}
 
@@ -79,6 +83,7 @@ public final class Tree {
 
     private void count(String path, int targetChars) throws PackingException {
         pathChars += path.length() + targetChars;
+        ListingPool.chargeItem(path.length() + targetChars);
         if (++items > PackingLimits.MAX_ITEMS || pathChars > PackingLimits.MAX_ALL_PATHS_CHARS) {
             throw PackingException.tooLarge("a folder can have " + PackingLimits.MAX_ITEMS + " files, folders and links, and "
                     + (PackingLimits.MAX_ALL_PATHS_CHARS >> 20) + " MiB of paths; leave out what is not needed");
@@ -156,6 +161,11 @@ public final class Tree {
             String kind = item instanceof Item.File file ? file.mode() + " " + file.bytes()
                     : item instanceof Item.Link link ? "link " + link.target() : "folder";
             sha256.update((each + "\0" + kind + "\0").getBytes(StandardCharsets.UTF_8));
+            digestedBytes += each.length() + BYTES_PER_DIGESTED_ITEM + (item instanceof Item.File file ? file.bytes() : 0);
+            if (digestedBytes > MAX_DIGESTED_BYTES) {
+                throw PackingException.tooLarge("the paths that roles mount have more than " + (MAX_DIGESTED_BYTES >> 30)
+                        + " GiB together; mount no folder several times");
+            }
             if (item instanceof Item.File file) {
                 try (InputStream in = new DigestInputStream(file.content().open(), sha256)) {
                     in.transferTo(OutputStream.nullOutputStream());

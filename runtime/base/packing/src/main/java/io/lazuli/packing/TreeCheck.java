@@ -5,20 +5,27 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Refuses a tree that would not be the same after unpacking on a node. */
 final class TreeCheck {
 
     private static final String IGNORE_IT = "name it in " + Selection.IGNORE_FILE;
+    /** Of all paths that are looked up on the way. One link can lead through 1,000 long ones. */
+    private static final long MAX_LINK_CHARS = 1L << 30;
+    /** A target is split into names, which takes longer than a look-up. */
+    private static final int CHARS_PER_TARGET_CHAR = 16;
 
     private TreeCheck() {}
 
     static void check(Tree tree) throws IOException, PackingException {
         Map<String, Long> bytesByTop = new HashMap<>();
+        LongAdder linkChars = new LongAdder();
         tree.walk((path, item) -> {
             checkName(path);
             if (item instanceof Item.Link link) {
-                checkLink(tree, path, link.target());
+                checkLink(tree, path, link.target(), linkChars);
             } else if (item instanceof Item.File file) {
                 bytesByTop.merge(path.split("/", 2)[0], file.bytes(), Long::sum);
             }
@@ -44,12 +51,21 @@ final class TreeCheck {
         }
     }
 
-    private static void checkLink(Tree tree, String path, String target) throws PackingException {
+    private static void checkLink(Tree tree, String path, String target, LongAdder linkChars) throws PackingException {
         if (target.getBytes(StandardCharsets.UTF_8).length > PackingLimits.MAX_TARGET_BYTES) {
             throw new PackingException("the target of the symbolic link '" + path + "' has more than "
                     + PackingLimits.MAX_TARGET_BYTES + " bytes");
         }
-        if (tree.resolve(path).isEmpty()) {
+        Optional<String> resolved = Links.resolve(path, each -> {
+            String next = tree.at(each) instanceof Item.Link link ? link.target() : null;
+            linkChars.add(each.length() + (next == null ? 0 : (long) CHARS_PER_TARGET_CHAR * next.length()));
+            return next;
+        });
+        if (linkChars.sum() > MAX_LINK_CHARS) {
+            throw PackingException.tooLarge("the symbolic links take too long to follow, at '" + path
+                    + "'; let them lead straight to their files");
+        }
+        if (resolved.isEmpty()) {
             throw refusal(tree, path,
                     "the symbolic link '" + path + "' (to '" + target + "') leads out of the package, or in a circle; ");
         }

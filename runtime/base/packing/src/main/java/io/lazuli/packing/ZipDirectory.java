@@ -10,6 +10,7 @@ import java.nio.ByteOrder;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.stream.LongStream;
 import java.util.zip.ZipFile;
 
 /**
@@ -30,9 +31,14 @@ public final class ZipDirectory implements Closeable {
     private static final byte HOST_MACOS = 19;
     private static final int MAX_COMMENT_BYTES = 0xFFFF;
     private static final int ZIP64_END_SIGNATURE = 0x06064b50;
-    private static final int ZIP64_END_AND_LOCATOR_BYTES = 56 + 20;
+    private static final int ZIP64_LOCATOR_SIGNATURE = 0x07064b50;
+    private static final int ZIP64_END_BYTES = 56;
+    private static final int ZIP64_LOCATOR_BYTES = 20;
+    private static final int ZIP64_END_AND_LOCATOR_BYTES = ZIP64_END_BYTES + ZIP64_LOCATOR_BYTES;
     private static final int ZIP64_SIZE_OFFSET = 40;
     private static final int MAX_TAIL_BYTES = ZIP64_END_AND_LOCATOR_BYTES + ZipFile.ENDHDR + MAX_COMMENT_BYTES;
+    /** The JDK searches in blocks, and so a little further than the format allows. */
+    private static final int MAX_SEARCHED_BYTES = MAX_TAIL_BYTES + 1_024;
 
     private final InputStream in;
     private final long end;
@@ -50,19 +56,44 @@ public final class ZipDirectory implements Closeable {
         this.in = new BufferedInputStream(Channels.newInputStream(FileChannel.open(archive).position(position)));
     }
 
-    /** As the archive's end record says; 0 if there is none. */
+    /** The most that an end record says; 0 if there is none. An archive can have several, and the JDK may believe any. */
     public static long sizeBytes(Path archive) throws IOException {
-        return place(archive).bytes();
+        try (RandomAccessFile file = new RandomAccessFile(archive.toFile(), "r")) {
+            long length = file.length();
+            ByteBuffer tail = read(file, Math.max(0, length - MAX_SEARCHED_BYTES), MAX_SEARCHED_BYTES);
+            LongStream.Builder sizes = LongStream.builder();
+            for (int end = tail.limit() - ZipFile.ENDHDR; end >= 0; end--) {
+                if (tail.getInt(end) == ZipFile.ENDSIG) {
+                    sizes.add(Integer.toUnsignedLong(tail.getInt(end + ZipFile.ENDSIZ))).add(sizeOfZip64(file, tail, end));
+                }
+            }
+            return sizes.build().filter(size -> size >= 0 && size < length).max().orElse(0);
+        }
+    }
+
+    /** The locator before an end record can point anywhere in the file. */
+    private static long sizeOfZip64(RandomAccessFile file, ByteBuffer tail, int end) throws IOException {
+        int locator = end - ZIP64_LOCATOR_BYTES;
+        long position = locator >= 0 && tail.getInt(locator) == ZIP64_LOCATOR_SIGNATURE ? tail.getLong(locator + Long.BYTES) : -1;
+        if (position < 0 || position > file.length() - ZIP64_END_BYTES) {
+            return 0;
+        }
+        ByteBuffer record = read(file, position, ZIP64_END_BYTES);
+        return record.getInt(0) == ZIP64_END_SIGNATURE ? record.getLong(ZIP64_SIZE_OFFSET) : 0;
+    }
+
+    private static ByteBuffer read(RandomAccessFile file, long position, int maxBytes) throws IOException {
+        byte[] bytes = new byte[(int) Math.min(file.length() - position, maxBytes)];
+        file.seek(position);
+        file.readFully(bytes);
+        return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     private static Place place(Path archive) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(archive.toFile(), "r")) {
-            byte[] bytes = new byte[(int) Math.min(file.length(), MAX_TAIL_BYTES)];
-            long tailStart = file.length() - bytes.length;
-            file.seek(tailStart);
-            file.readFully(bytes);
-            ByteBuffer tail = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-            for (int end = bytes.length - ZipFile.ENDHDR; end >= 0; end--) {
+            long tailStart = Math.max(0, file.length() - MAX_TAIL_BYTES);
+            ByteBuffer tail = read(file, tailStart, MAX_TAIL_BYTES);
+            for (int end = tail.limit() - ZipFile.ENDHDR; end >= 0; end--) {
                 if (tail.getInt(end) == ZipFile.ENDSIG) {
                     int end64 = end - ZIP64_END_AND_LOCATOR_BYTES;
                     boolean zip64 = end64 >= 0 && tail.getInt(end64) == ZIP64_END_SIGNATURE;

@@ -38,10 +38,12 @@ final class ZipReader {
 
     /** Empty if it is no zip file that the JDK can read. It takes names in any encoding. */
     static Optional<ZipFile> open(Path file) throws IOException, PackingException {
-        if (ZipDirectory.sizeBytes(file) > PackingLimits.MAX_DIRECTORY_BYTES) {
+        long directoryBytes = ZipDirectory.sizeBytes(file);
+        if (directoryBytes > PackingLimits.MAX_DIRECTORY_BYTES) {
             throw PackingException.tooLarge("the package has too many entries: their list takes more than "
                     + (PackingLimits.MAX_DIRECTORY_BYTES >> 20) + " MiB");
         }
+        ListingPool.charge(directoryBytes);
         try {
             return Optional.of(new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1));
         } catch (ZipException | EOFException noZip) {

@@ -48,6 +48,7 @@ import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.packing.ListingPool;
 import io.lazuli.service.identity.LivingDeployments;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -74,6 +75,8 @@ final class ClusterFabricService implements FabricService {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterFabricService.class);
     /** Instances that take longer go on stopping while their node does. */
     private static final Duration SUSPEND_TIMEOUT = Duration.ofSeconds(7);
+    /** A platform thread for each upload, of which the server admits few: it computes for long. */
+    private static final Executor READING = task -> Thread.ofPlatform().name("package-check").daemon().start(task);
 
     private final ActorSystem<?> system;
     private final FabricAsking asking;
@@ -198,11 +201,11 @@ final class ClusterFabricService implements FabricService {
             String name, Path jar, Map<String, Integer> counts, Map<String, Map<String, String>> overrides,
             Map<String, List<Route>> routes) {
         return answering(name, () -> CompletableFuture
-                .supplyAsync(() -> DeployablePackage.read(name, jar, Overrides.of(counts, overrides, routes, Map.of()), settings), blocking)
+                .supplyAsync(() -> read(name, jar, Overrides.of(counts, overrides, routes, Map.of())), READING)
                 .thenCompose(checked -> new VolumePathChecks(actors, packages)
                         .keysBelowApp(DeploymentState.absent(name), checked.roles())
                         .thenApplyAsync(keys -> keys.values().isEmpty() ? checked
-                                : DeployablePackage.read(name, jar, checked.overrides().and(keys), settings), blocking))
+                                : read(name, jar, checked.overrides().and(keys)), READING))
                 .thenCompose(checked -> updates.admitImages(DeploymentState.absent(name), checked))
                 .thenCompose(checked -> databases.bind(DeploymentState.absent(name), HistoryEntry.Cause.DEPLOY, checked, false))
                 .thenApply(DatabaseBinder.Bound::pinned)
@@ -247,8 +250,21 @@ final class ClusterFabricService implements FabricService {
                 .thenApply(answers -> null));
     }
 
+    private DeployablePackage read(String name, Path jar, Overrides overrides) {
+        ListingPool.Account account = ListingPool.SHARED.open(tenant());
+        try (account) {
+            return DeployablePackage.read(name, jar, overrides, settings);
+        } catch (ListingPool.BusyException e) {
+            throw DeployablePackage.unreadable(e);
+        }
+    }
+
+    private String tenant() {
+        return actors.requester().caller().tenant().orElse("");
+    }
+
     private CompletionStage<String> store(String name, DeployablePackage checked, Path jar) {
-        return packages.store(jar).handle((digest, failure) -> {
+        return packages.store(jar, tenant()).handle((digest, failure) -> {
             if (checked.digest().equals(digest)) {
                 return digest;
             }

@@ -64,10 +64,15 @@ public final class ComposeFile {
     /** @param build if not, a service with the key {@code build} runs its {@code image} */
     public static ComposeFile read(Path file, Map<String, String> environment, List<Path> envFiles, List<String> profiles,
             boolean build) throws ComposeException {
-        ComposeFile compose = new ComposeFile(file, environment, envFiles, profiles);
-        compose.readBuilds(build);
-        compose.folder.diagnostics().throwIfRefused();
-        return compose;
+        try {
+            ComposeFile compose = new ComposeFile(file, environment, envFiles, profiles);
+            compose.readBuilds(build);
+            compose.folder.diagnostics().throwIfRefused();
+            compose.folder.budget().end();
+            return compose;
+        } catch (ReadingBudget.ExceededException e) {
+            throw new ComposeException(List.of(file + ":1: " + e.getMessage()));
+        }
     }
 
     private void readTop(Path file, List<String> profiles) {
@@ -77,7 +82,7 @@ public final class ComposeFile {
                 .filter(Files::exists).forEach(other -> top.warn(other + " is ignored; to use it, " + UnsupportedKeys.FLATTEN));
         top.get("include").ifPresent(include -> include.refuse("cannot be honoured; " + UnsupportedKeys.FLATTEN));
         readServices(top, profiles.isEmpty()
-                ? List.of(folder.variables().getOrDefault("COMPOSE_PROFILES", "").split("\\s*,\\s*")) : profiles);
+                ? List.of(folder.variables().getOrDefault("COMPOSE_PROFILES", "").split("(?<!\\s)\\s*+,\\s*+|,\\s*+")) : profiles);
         top.forEachKey(entry -> {
             switch (entry.key()) {
                 case "name", "services", "volumes", "configs", "secrets", "include" -> { }

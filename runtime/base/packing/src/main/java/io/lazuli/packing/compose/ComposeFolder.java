@@ -19,6 +19,7 @@ final class ComposeFolder {
     private final Path file;
     private final Map<String, String> variables;
     private final Diagnostics diagnostics = new Diagnostics();
+    private final ReadingBudget budget = new ReadingBudget();
 
     /** @param environment of the caller; it goes before the file {@code .env} */
     ComposeFolder(Path file, Map<String, String> environment) {
@@ -30,10 +31,20 @@ final class ComposeFolder {
     void readVariables(List<Path> given) {
         Map<String, String> environment = Map.copyOf(variables);
         for (Path each : given.isEmpty() ? Stream.of(file.resolveSibling(".env")).filter(Files::isRegularFile).toList() : given) {
-            String text = read(each, new SourceLine(each.toString(), 1));
-            variables.putAll(DotEnv.parse(each.toString(), text, false, variables, diagnostics));
+            variables.putAll(readVariables(each, new SourceLine(each.toString(), 1), false, variables));
             variables.putAll(environment);
         }
+    }
+
+    /** As {@link DotEnv#parse}. */
+    Map<String, String> readVariables(Path path, SourceLine namedAt, boolean raw, Map<String, String> outer) {
+        String text = read(path, namedAt);
+        budget.charge(text.length() + outer.size());
+        return DotEnv.parse(path.toString(), text, raw, outer, diagnostics, budget);
+    }
+
+    ReadingBudget budget() {
+        return budget;
     }
 
     Path directory() {

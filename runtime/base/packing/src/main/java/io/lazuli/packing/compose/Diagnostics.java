@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 /** Collects refusals and warnings, so that one run names them all. */
 final class Diagnostics {
 
+    /** Of each kind. Further ones are dropped. */
+    private static final int MAX_MESSAGES = 2_000;
+    private static final int MAX_CHARS = 2_000;
     private static final Comparator<Message> ORDER = Comparator.<Message, String>comparing(message -> message.line().file())
             .thenComparingInt(message -> message.line().number()).thenComparing(Message::text);
 
@@ -29,11 +32,17 @@ final class Diagnostics {
     }
 
     void refuse(SourceLine line, String text) {
-        refusals.add(new Message(line, text));
+        add(refusals, line, text);
     }
 
     void warn(SourceLine line, String text) {
-        warnings.add(new Message(line, text));
+        add(warnings, line, text);
+    }
+
+    private static void add(Set<Message> messages, SourceLine line, String text) {
+        if (messages.size() < MAX_MESSAGES) {
+            messages.add(new Message(line, text.length() > MAX_CHARS ? text.substring(0, MAX_CHARS) + "..." : text));
+        }
     }
 
     void throwIfRefused() throws ComposeException {

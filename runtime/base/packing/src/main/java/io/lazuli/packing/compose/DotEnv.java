@@ -34,13 +34,19 @@ final class DotEnv {
      * @param raw whether quotes and dollar signs are ordinary characters
      * @param outer the variables that references see before those of the file
      */
-    static Map<String, String> parse(String file, String text, boolean raw, Map<String, String> outer, Diagnostics diagnostics) {
+    static Map<String, String> parse(String file, String text, boolean raw, Map<String, String> outer, Diagnostics diagnostics,
+            ReadingBudget budget) {
         DotEnv parser = new DotEnv(text, outer, diagnostics);
         int number = 1;
         while (parser.position < text.length()) {
             int start = parser.position;
             if (!parser.take(NOTHING)) {
-                parser.readEntry(new SourceLine(file, number), raw);
+                int before = parser.chars;
+                try {
+                    parser.readEntry(new SourceLine(file, number), raw);
+                } finally {
+                    budget.charge(parser.chars - before);
+                }
             }
             number += (int) text.substring(start, parser.position).chars().filter(c -> c == '\n').count();
         }

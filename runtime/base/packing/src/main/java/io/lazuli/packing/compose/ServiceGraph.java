@@ -21,11 +21,11 @@ final class ServiceGraph {
 
     private final Map<String, ComposeService> services;
     private final Diagnostics diagnostics;
-    private final List<Dependency> dependencies = new ArrayList<>();
+    private final Map<ComposeService, List<Dependency>> dependencies = new HashMap<>();
 
     private enum Condition { STARTED, HEALTHY, COMPLETED }
 
-    private record Dependency(ComposeService from, ComposeService to, Condition condition) {}
+    private record Dependency(ComposeService to, Condition condition) {}
 
     /** @param services by their names in the file */
     ServiceGraph(Map<String, ComposeService> services, Diagnostics diagnostics) {
@@ -72,12 +72,13 @@ final class ServiceGraph {
         if (to == null) {
             throw line.refusal("there is no service '" + name + "'; correct the name, or turn its profile on with --profile");
         }
+        if (dependenciesOf(from).anyMatch(known -> known.to().equals(to))) {
+            return;
+        }
         if (reaches(to, from, new HashSet<>())) {
             throw line.refusal("'" + from.source().key() + "' and '" + name + "' wait for each other; remove one dependency");
         }
-        if (dependenciesOf(from).noneMatch(known -> known.to().equals(to))) {
-            dependencies.add(new Dependency(from, to, condition));
-        }
+        dependencies.computeIfAbsent(from, any -> new ArrayList<>()).add(new Dependency(to, condition));
     }
 
     private boolean reaches(ComposeService from, ComposeService to, Set<ComposeService> visited) {
@@ -85,7 +86,7 @@ final class ServiceGraph {
     }
 
     private Stream<Dependency> dependenciesOf(ComposeService service) {
-        return dependencies.stream().filter(dependency -> dependency.from().equals(service));
+        return dependencies.getOrDefault(service, List.of()).stream();
     }
 
     private void checkNames() {
@@ -136,7 +137,8 @@ final class ServiceGraph {
     }
 
     boolean isJob(ComposeService service) {
-        return dependencies.stream().anyMatch(each -> each.to().equals(service) && each.condition() == Condition.COMPLETED);
+        return dependencies.values().stream().flatMap(List::stream)
+                .anyMatch(each -> each.to().equals(service) && each.condition() == Condition.COMPLETED);
     }
 
     void addTo(Map<String, String> keys, ComposeService service) {

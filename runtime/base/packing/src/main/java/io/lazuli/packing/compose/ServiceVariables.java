@@ -45,6 +45,7 @@ final class ServiceVariables {
         settings.remove(name);
         String found = value == null ? entry.folder().variables().get(name) : value;
         if (found != null) {
+            entry.folder().budget().charge(value == null ? found.length() : 0);
             check(entry, name, found);
             boolean harmless = value != null && literal && (value.isEmpty() || !Secrets.isSecret(name, value));
             (harmless ? packed : settings).put(name, found);
@@ -60,13 +61,12 @@ final class ServiceVariables {
         boolean raw = entry.isMapping() && entry.get("format").filter(format -> format.text().equals("raw")).isPresent();
         Map<String, String> visible = new HashMap<>(settings);
         visible.putAll(folder.variables());
-        DotEnv.parse(file.toString(), ComposeFolder.read(file, entry.line()), raw, visible, folder.diagnostics())
-                .forEach((name, value) -> {
-                    if (!declared.contains(name)) {
-                        check(entry, name, value);
-                        settings.put(name, value);
-                    }
-                });
+        folder.readVariables(file, entry.line(), raw, visible).forEach((name, value) -> {
+            if (!declared.contains(name)) {
+                check(entry, name, value);
+                settings.put(name, value);
+            }
+        });
     }
 
     private static void check(YamlValue entry, String name, String value) {

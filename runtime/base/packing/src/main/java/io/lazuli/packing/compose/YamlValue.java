@@ -15,6 +15,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -32,14 +37,18 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 record YamlValue(String key, SourceLine line, Node node, ComposeFolder folder) {
 
     private static final int MAX_ALIASES = 1_000;
+    private static final int MAX_VALUES = 100_000;
+    /** Of lists and mappings, and of merges. */
+    private static final int MAX_DEPTH = 100;
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
 
     static YamlValue parse(Path file, ComposeFolder folder) {
         SourceLine first = new SourceLine(file.toString(), 1);
         String text = ComposeFolder.read(file, first);
         try {
-            Node top = new Compose(LoadSettings.builder().setMaxAliasesForCollections(MAX_ALIASES).build()).composeString(text)
-                    .filter(MappingNode.class::isInstance)
+            LoadSettings settings = LoadSettings.builder().setMaxAliasesForCollections(MAX_ALIASES).build();
+            checkSize(new Parse(settings).parseString(text), first);
+            Node top = new Compose(settings).composeString(text).filter(MappingNode.class::isInstance)
                     .orElseThrow(() -> first.refusal("this is no compose file; one begins with 'services:'"));
             return new YamlValue("", first, top, folder);
         } catch (MarkedYamlEngineException e) {
@@ -47,8 +56,21 @@ record YamlValue(String key, SourceLine line, Node node, ComposeFolder folder) {
             throw lineOf(first.file(), e.getProblemMark()).refusal("this is not valid YAML: " + e.getProblem());
         } catch (YamlEngineException e) {
             throw first.refusal("this is not valid YAML: " + e.getMessage());
-        } catch (StackOverflowError e) {
-            throw first.refusal("its lists and mappings are nested too deeply");
+        }
+    }
+
+    /** The library recurses for each level, and keeps some hundred bytes for each value. */
+    private static void checkSize(Iterable<Event> events, SourceLine first) {
+        int depth = 0;
+        int values = 0;
+        for (Event event : events) {
+            depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
+            if (depth > MAX_DEPTH) {
+                throw first.refusal("its lists and mappings are nested too deeply; " + MAX_DEPTH + " levels are possible");
+            }
+            if (event instanceof NodeEvent && ++values > MAX_VALUES) {
+                throw first.refusal("it has more than " + MAX_VALUES + " keys and values; make several deployments of it");
+            }
         }
     }
 
@@ -73,14 +95,17 @@ record YamlValue(String key, SourceLine line, Node node, ComposeFolder folder) {
     Collection<YamlValue> entries() {
         Map<String, YamlValue> entries = new LinkedHashMap<>();
         if (!isNull()) {
-            collect(entries, Collections.newSetFromMap(new IdentityHashMap<>()));
+            collect(entries, Collections.newSetFromMap(new IdentityHashMap<>()), 0);
         }
         return entries.values();
     }
 
-    private void collect(Map<String, YamlValue> entries, Set<Node> visited) {
+    private void collect(Map<String, YamlValue> entries, Set<Node> visited, int depth) {
         if (!(node instanceof MappingNode mapping)) {
             throw refusal("must be a mapping, with lines of the form KEY: VALUE");
+        }
+        if (depth > MAX_DEPTH) {
+            throw refusal("merges mappings more than " + MAX_DEPTH + " levels deep");
         }
         if (!visited.add(node)) {
             return;
@@ -98,7 +123,7 @@ record YamlValue(String key, SourceLine line, Node node, ComposeFolder folder) {
                 entry.refuse("is given twice; remove one");
             }
         }
-        merged.forEach(other -> other.collect(entries, visited));
+        merged.forEach(other -> other.collect(entries, visited, depth + 1));
     }
 
     /** It is empty also for a key without a value. */
@@ -127,21 +152,30 @@ record YamlValue(String key, SourceLine line, Node node, ComposeFolder folder) {
     }
 
     private YamlValue item(Node inner) {
+        // A message about an item has its key.
+        folder.budget().charge(key.length());
         return new YamlValue(key, lineOf(line.file(), inner.getStartMark()), inner, folder);
     }
 
     /** The text before its variables are replaced. */
     String template() {
         if (node instanceof ScalarNode scalar) {
+            folder.budget().charge(scalar.getValue().length());
             return scalar.getValue();
         }
         throw refusal("needs a single value here; put it in quotes if it has a colon or brackets");
     }
 
     Interpolation.Result interpolated() {
-        Interpolation.Result result = Interpolation.of(template(), folder.variables()::get, line);
+        Interpolation.Result result = Interpolation.of(template(), this::variable, line);
         result.missing().forEach(name -> folder.diagnostics().warn(line, "the variable " + name + " is not set, so it is empty"));
         return result;
+    }
+
+    private String variable(String name) {
+        String value = folder.variables().get(name);
+        folder.budget().charge(value == null ? 0 : value.length());
+        return value;
     }
 
     String text() {

@@ -231,6 +231,10 @@ final class HoconOutline {
     }
 
     private static long shownChars(String text) {
-        return text.chars().mapToLong(c -> Character.isISOControl(c) ? ESCAPE_CHARS : 1).sum();
+        long chars = 0;
+        for (int i = 0; i < text.length(); i++) {
+            chars += Character.isISOControl(text.charAt(i)) ? ESCAPE_CHARS : 1;
+        }
+        return chars;
     }
 }

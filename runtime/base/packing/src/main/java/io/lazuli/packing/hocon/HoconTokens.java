@@ -7,9 +7,12 @@ import java.util.regex.Pattern;
 final class HoconTokens {
 
     private static final String SPACE = "\\p{javaWhitespace}\\u00A0\\u2007\\u202F\\uFEFF";
-    private static final Pattern TOKEN = Pattern.compile("(?s)(?<comment>(?:#|//)[^\\n]*+)|(?<space>[" + SPACE + "&&[^\\n]]++)"
-            + "|(?<text>\"{3}.*?(?:\"{3,}+|\\z)|\"(?:[^\"\\\\]++|\\\\.)*+\"?|true|false|null|[-0-9][-+.0-9eE]*+"
+    private static final Pattern TOKEN = Pattern.compile("(?s)((?:#|//)[^\\n]*+)|([" + SPACE + "&&[^\\n]]++)"
+            + "|(\"{3}.*?(?:\"{3,}+|\\z)|\"(?:[^\"\\\\]++|\\\\.)*+\"?|true|false|null|[-0-9][-+.0-9eE]*+"
             + "|(?:[^" + SPACE + "$\"{}\\[\\]:=,+#`^?!@*&\\\\/]++|/(?!/))++)|\\$\\{\\??|\\+=|.");
+    private static final int COMMENT_GROUP = 1;
+    private static final int SPACE_GROUP = 2;
+    private static final int TEXT_GROUP = 3;
 
     private final Matcher matcher;
     private String token;
@@ -25,17 +28,22 @@ final class HoconTokens {
      */
     static String withoutComments(String text, String origin) {
         StringBuilder code = new StringBuilder();
-        int depth = 0;
+        int braces = 0;
+        int brackets = 0;
         for (HoconTokens tokens = new HoconTokens(text); !tokens.atEnd(); ) {
-            boolean comment = tokens.matcher.start("comment") >= 0;
+            boolean comment = tokens.matcher.start(COMMENT_GROUP) >= 0;
             String token = tokens.advance();
-            depth += switch (token) {
-                case "{", "[", "${", "${?" -> 1;
-                case "}", "]" -> -1;
-                default -> 0;
-            };
-            long dots = comment || token.startsWith("\"") ? 0 : token.chars().filter(c -> c == '.').count();
-            if (Math.max(depth, dots) > HoconLimits.MAX_DEPTH) {
+            // A substitution takes any token but a closing brace, so the two kinds do not cancel out.
+            switch (token) {
+                case "{", "${", "${?" -> braces++;
+                case "}" -> braces = Math.max(0, braces - 1);
+                case "[" -> brackets++;
+                case "]" -> brackets = Math.max(0, brackets - 1);
+                default -> { }
+            }
+            long dots = comment || token.startsWith("\"") || token.length() <= HoconLimits.MAX_DEPTH ? 0
+                    : token.chars().filter(c -> c == '.').count();
+            if (Math.max(braces + brackets, dots) > HoconLimits.MAX_DEPTH) {
                 throw new HoconLimitException(origin, HoconLimits.TOO_DEEP);
             }
             code.append(comment ? "" : token);
@@ -65,11 +73,11 @@ final class HoconTokens {
 
     /** Whether the token is a string, a number or a word. */
     boolean atText() {
-        return !atEnd() && matcher.start("text") >= 0;
+        return !atEnd() && matcher.start(TEXT_GROUP) >= 0;
     }
 
     boolean atSpace() {
-        return !atEnd() && matcher.start("space") >= 0;
+        return !atEnd() && matcher.start(SPACE_GROUP) >= 0;
     }
 
     void skipSpaceAndLines() {

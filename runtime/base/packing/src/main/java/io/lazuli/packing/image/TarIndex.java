@@ -31,6 +31,8 @@ final class TarIndex implements ArchiveFiles {
     private static final int BLOCK_BYTES = 512;
     private static final int MAX_HEADER_BYTES = 16 << 10;
     private static final int MAX_ENTRIES = 20_000;
+    /** With the target of a link. The paths of all entries are in the heap. */
+    private static final int MAX_PATH_CHARS = 600;
     private static final int MAX_LINKS = 8;
     private static final long MAX_SPOOL_BYTES = 128L << 30;
     private static final Pattern BLOB_NAME =
@@ -97,7 +99,8 @@ final class TarIndex implements ArchiveFiles {
             String path = ConfigParser.absolute(entry.getName());
             String name = path.substring(path.lastIndexOf('/') + 1);
             boolean isBlob = BLOB_NAME.matcher(name).matches();
-            if (path.contains("/WEB-INF") || !(isBlob || entry.isDirectory() || OTHER_NAME.matcher(name).matches())) {
+            if (path.length() + entry.getLinkName().length() > MAX_PATH_CHARS || path.contains("/WEB-INF")
+                    || !(isBlob || entry.isDirectory() || OTHER_NAME.matcher(name).matches())) {
                 return false;
             }
             hasBlob |= isBlob;

@@ -22,7 +22,7 @@ class ComposeTextTest {
     }
 
     private static Map<String, String> dotEnv(String text, boolean raw) {
-        return DotEnv.parse("file", text, raw, VARIABLES, new Diagnostics());
+        return DotEnv.parse("file", text, raw, VARIABLES, new Diagnostics(), new ReadingBudget());
     }
 
     @Test

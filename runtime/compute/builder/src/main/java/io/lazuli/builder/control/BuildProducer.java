@@ -19,6 +19,7 @@ import io.lazuli.image.pull.ImagePulls;
 import io.lazuli.image.store.ImageStore;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Failures;
+import io.lazuli.packing.ListingPool;
 import io.lazuli.packing.Packed;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.recipe.BuildPlan;
@@ -64,9 +65,9 @@ record BuildProducer(PackageSource packages, StoredProjects projects, ImagePulls
         Packed packed = image.isEmpty() ? NodeBuild.run(workspace, plan)
                 : new ToolchainBuild(pulls, store).run(workspace, plan, image.get(), sender);
         try {
-            String serviceConf = RolePackage.describe(packed.file()).serviceConf();
+            String serviceConf = serviceConf(packed, workspace);
             // A large package takes longer than Blocking waits. The build's own time limit interrupts this.
-            String digest = packages.store(packed.file()).toCompletableFuture().get();
+            String digest = packages.store(packed.file(), workspace.tenant()).toCompletableFuture().get();
             BuildExecution.retrying(() -> Blocking.await(projects.noteUpload(sender.caller().principal(), digest)));
             List<String> notes =
                     Stream.concat(packed.sentences().stream(), RoleQuantities.of(serviceConf).warnings().stream()).toList();
@@ -74,6 +75,13 @@ record BuildProducer(PackageSource packages, StoredProjects projects, ImagePulls
         } catch (InvalidPackageException | ExecutionException e) {
             throw new BuildFailure(Failures.cause(e) instanceof InvalidPackageException invalid ? invalid.getMessage()
                     : "its package could not be stored: " + FabricAsking.rootMessage(e));
+        }
+    }
+
+    private static String serviceConf(Packed packed, Workspace workspace) throws IOException, InvalidPackageException {
+        ListingPool.Account account = ListingPool.SHARED.open(workspace.tenant());
+        try (account) {
+            return RolePackage.describe(packed.file()).serviceConf();
         }
     }
 }

@@ -1,12 +1,14 @@
 package io.lazuli.builder.control;
 
 import io.lazuli.api.ApiException;
+import io.lazuli.api.Resource;
 import io.lazuli.builder.toolchain.ToolchainCatalog;
 import io.lazuli.builder.toolchain.ToolchainList;
 import io.lazuli.builder.work.BuildFailure;
 import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.packing.ListingPool;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.SourceArchive;
 import io.lazuli.packing.recipe.BuildPlan;
@@ -16,16 +18,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.zip.ZipException;
 
 /** Examines the source of a build, and queues the build for the nodes that can build it. Methods block. */
 record SourceIntake(
         BuildCatalog catalog, BuildSources sources, BuildRunners runners, ToolchainCatalog toolchains, StoredProjects projects) {
-
-    /** The list of a source's files is in the heap while it is examined, so the uploads of a process take turns. */
-    private static final Lock EXAMINING = new ReentrantLock(true);
 
     private record Wanted(String recipe, BuildNeeds.Method method, List<ToolchainNeed> ofNode) {}
 
@@ -37,7 +34,7 @@ record SourceIntake(
         }
         try {
             ToolchainList images = Blocking.await(toolchains.toolchains());
-            Wanted wanted = examine(source, spec.get(), images);
+            Wanted wanted = examine(source, spec.get(), images, build.project());
             List<String> candidates = place(build, wanted, images);
             sources.write(build.id(), source);
             catalog.enqueue(build, wanted.recipe(), candidates);
@@ -49,9 +46,10 @@ record SourceIntake(
         }
     }
 
-    private static Wanted examine(Path source, BuildSpec spec, ToolchainList images) throws IOException, PackingException {
-        EXAMINING.lock();
-        try (SourceArchive archive = SourceArchive.open(source)) {
+    private static Wanted examine(Path source, BuildSpec spec, ToolchainList images, String project)
+            throws IOException, PackingException {
+        ListingPool.Account account = ListingPool.SHARED.open(Resource.project(project).toString());
+        try (account; SourceArchive archive = SourceArchive.open(source)) {
             if (!spec.targets().isEmpty()) {
                 return new Wanted("Dockerfile", BuildNeeds.Method.DOCKERFILE, List.of());
             }
@@ -59,8 +57,8 @@ record SourceIntake(
             return images.choose(plan.needs()).isPresent()
                     ? new Wanted(plan.recipe(), BuildNeeds.Method.TOOLCHAIN_IMAGE, List.of())
                     : new Wanted(plan.recipe(), BuildNeeds.Method.NODE_TOOLCHAIN, plan.needs());
-        } finally {
-            EXAMINING.unlock();
+        } catch (ListingPool.BusyException e) {
+            throw ApiException.busy(e.getMessage());
         }
     }
 

@@ -11,6 +11,7 @@ import io.lazuli.host.image.UnpackedImage;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.image.pull.ImagePulls;
 import io.lazuli.image.store.ImageStore;
+import io.lazuli.packing.ListingPool;
 import io.lazuli.packing.Packed;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.image.ImageException;
@@ -19,14 +20,9 @@ import io.lazuli.packing.recipe.Language;
 import io.lazuli.packing.recipe.ToolchainNeed;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 
 /** Builds a package by a recipe or a command, in an image of the cloud's owner. For the build's thread; blocks. */
 public record ToolchainBuild(ImagePulls pulls, ImageStore store) {
-
-    /** The items of a large folder take much of the node's heap, so builds make their layers one after the other. */
-    private static final Lock EXTENDING = new ReentrantLock(true);
 
     /**
      * The package's file goes with the workspace. The image that it may name is stored.
@@ -51,12 +47,10 @@ public record ToolchainBuild(ImagePulls pulls, ImageStore store) {
             // A cache may have code that was compiled for one image.
             shell.build(plan.script(), workspace.cache("image " + manifest));
             Packed built = NodeBuild.pack(workspace, plan);
-            EXTENDING.lockInterruptibly();
-            try {
+            ListingPool.Account account = ListingPool.SHARED.open(workspace.tenant());
+            try (account) {
                 return new ToolchainImage(store, sender, reference, architecture, manifest)
                         .extendWith(built, traits, workspace.newDirectory("layer"));
-            } finally {
-                EXTENDING.unlock();
             }
         } catch (InvalidPackageException | ImageException e) {
             throw new BuildFailure(e.getMessage());

@@ -3,6 +3,7 @@ package io.lazuli.builder.work;
 import io.lazuli.host.Exits;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.packing.BuiltFolder;
+import io.lazuli.packing.ListingPool;
 import io.lazuli.packing.Packed;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.recipe.BuildPlan;
@@ -12,14 +13,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 
 /** Builds a package by a recipe or a command, with the node's own toolchains. */
 public final class NodeBuild {
 
-    /** The items of a large folder take much of the node's heap, so builds pack one after the other. */
-    private static final Lock PACKING = new ReentrantLock(true);
     private static final int NOT_FOUND_CODE = 127;
 
     private final Workspace workspace;
@@ -49,11 +46,9 @@ public final class NodeBuild {
     /** Packs what the plan's script has left in the source. */
     public static Packed pack(Workspace workspace, BuildPlan plan) throws IOException, PackingException, InterruptedException {
         workspace.reclaim(workspace.source());
-        PACKING.lockInterruptibly();
-        try {
+        ListingPool.Account account = ListingPool.SHARED.open(workspace.tenant());
+        try (account) {
             return BuiltFolder.pack(workspace.source(), plan.output(), workspace.newDirectory("package"));
-        } finally {
-            PACKING.unlock();
         }
     }
 

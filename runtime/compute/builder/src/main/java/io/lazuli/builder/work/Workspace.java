@@ -1,5 +1,6 @@
 package io.lazuli.builder.work;
 
+import io.lazuli.api.Resource;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.agent.HostParts;
@@ -10,6 +11,7 @@ import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageFiles;
 import io.lazuli.kernel.ids.SystemTool;
+import io.lazuli.packing.ListingPool;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.SourceArchive;
 import io.lazuli.packing.recipe.BuildPlan;
@@ -85,14 +87,23 @@ public final class Workspace {
     }
 
     void unpack() throws IOException, PackingException, InvalidPackageException {
-        // Opening checks the archive's paths, links and sizes.
-        SourceArchive.open(archive).close();
-        PackageFiles.unpack(archive, Files.createDirectory(source()), this::isAborted);
+        ListingPool.Account account = ListingPool.SHARED.open(tenant());
+        try (account) {
+            // Opening checks the archive's paths, links and sizes.
+            SourceArchive.open(archive).close();
+            PackageFiles.unpack(archive, Files.createDirectory(source()), this::isAborted);
+        }
+    }
+
+    /** Whose share of the {@link ListingPool} the build uses. */
+    public String tenant() {
+        return Resource.project(job.tenancy().project()).toString();
     }
 
     /** @param command replaces the recipe */
     public BuildPlan plan(Optional<String> command) throws IOException, PackingException {
-        try (SourceArchive source = SourceArchive.open(archive)) {
+        ListingPool.Account account = ListingPool.SHARED.open(tenant());
+        try (account; SourceArchive source = SourceArchive.open(archive)) {
             return Recipes.plan(source.tree(), command);
         }
     }

@@ -18,6 +18,7 @@ import io.lazuli.host.site.PathKind;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.FileDigest;
+import io.lazuli.packing.ListingPool;
 import io.lazuli.packing.ProcfileRules;
 import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.store.RowStore;
@@ -47,11 +48,11 @@ import java.util.stream.Stream;
  * {@link PackageRows} below format level 5. A package stays in the form in which it was stored.
  *
  * <p>Uploads and downloads have threads of their own, so that a large upload delays neither the start of an instance nor a
- * look-up. What waits for them is bounded by the management API's requests and the node's instances.
+ * look-up. Each upload has its own, so that a slow one delays no other. The management API's uploads, the builds and the
+ * node's instances bound their number.
  */
 public final class StoredPackages implements PackageSource, AutoCloseable {
 
-    private static final int MAX_UPLOADS = 2;
     private static final int MAX_DOWNLOADS = 4;
     private static final int MAX_CACHED_DESCRIPTIONS = 32;
     private static final Duration LEVEL_POLL = Duration.ofMillis(100);
@@ -62,7 +63,8 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
     private final Path scratch;
     private final IntSupplier formatLevel;
     private final Duration levelWait;
-    private final ExecutorService uploads = pool(MAX_UPLOADS, "package-upload-");
+    private final ExecutorService uploads =
+            Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().name("package-upload-", 1).factory());
     private final ExecutorService downloads = pool(MAX_DOWNLOADS, "package-download-");
     private final ExecutorService lookUps = Executors.newVirtualThreadPerTaskExecutor();
     /** Of packages in rows, which have to be downloaded for it. The oldest goes first. Guarded by itself. */
@@ -105,19 +107,30 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
 
     @Override
     public CompletionStage<String> store(Path jar) {
+        return store(jar, "");
+    }
+
+    @Override
+    public CompletionStage<String> store(Path jar, String tenant) {
         return retrying(uploads, () -> {
             String digest = FileDigest.of(jar);
             if (!rows.keep(digest) && !(blobs.keep(digest) && blobs.isReadable(digest))) {
-                RolePackage.read(jar, scratch);
-                ImageMark.refuseIn(jar);
-                write(digest, jar);
+                write(digest, jar, check(jar, tenant));
             }
             return digest;
         });
     }
 
-    private void write(String digest, Path jar) throws IOException, InvalidPackageException {
-        PackageDescription description = RolePackage.describe(jar);
+    private PackageDescription check(Path jar, String tenant) throws IOException, InvalidPackageException {
+        ListingPool.Account account = ListingPool.SHARED.open(tenant);
+        try (account) {
+            RolePackage.read(jar, scratch);
+            ImageMark.refuseIn(jar);
+            return RolePackage.describe(jar);
+        }
+    }
+
+    private void write(String digest, Path jar, PackageDescription description) throws IOException, InvalidPackageException {
         if (formatLevel.getAsInt() < FormatLevel.APPLICATIONS) {
             refuseNewKind(jar, description);
         }

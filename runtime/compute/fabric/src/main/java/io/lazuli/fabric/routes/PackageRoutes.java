@@ -16,6 +16,7 @@ import io.lazuli.host.packages.RolePackage;
 import io.lazuli.host.packages.RoleQuantities;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.files.FileDigest;
+import io.lazuli.packing.ListingPool;
 import io.lazuli.packing.Packed;
 import io.lazuli.packing.Packer;
 import io.lazuli.packing.PackingException;
@@ -31,7 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 /** What the API does with packages, which it names by their digest. */
@@ -39,8 +39,6 @@ public record PackageRoutes(PackageSource packages, FabricService fabric) {
 
     /** A platform thread for each upload, of which the server admits few: it computes for long. */
     private static final Executor HASHING = task -> Thread.ofPlatform().name("package-digest").daemon().start(task);
-    /** The list of a folder's files is in the heap while it is packed, so the uploads of a process take turns. */
-    private static final Semaphore PACKING = new Semaphore(1, true);
 
     public void addTo(Routes routes) {
         FabricErrors.addTo(routes);
@@ -65,38 +63,44 @@ public record PackageRoutes(PackageSource packages, FabricService fabric) {
     }
 
     private CompletionStage<PackageApi.Stored> store(Path file, Call call) {
-        return explained(packages.store(file), "stored")
+        return explained(packages.store(file, tenantOf(call)), "stored")
                 .thenCompose(digest -> call.caller().mayInCloud(Permission.OPERATE) ? CompletableFuture.completedStage(digest)
                         : fabric.on(call).noteUpload(digest).thenApply(noted -> digest))
-                .thenApplyAsync(digest -> new PackageApi.Stored(digest, warnings(file)), HASHING);
+                .thenApplyAsync(digest -> new PackageApi.Stored(digest, warnings(file, tenantOf(call))), HASHING);
     }
 
-    private static List<String> warnings(Path file) {
-        try {
+    static String tenantOf(Call call) {
+        return call.caller().tenant().orElse("");
+    }
+
+    private static List<String> warnings(Path file, String tenant) {
+        ListingPool.Account account = ListingPool.SHARED.open(tenant);
+        try (account) {
             return RoleQuantities.of(RolePackage.describe(file).serviceConf()).warnings();
         } catch (IOException | InvalidPackageException e) {
             throw new CompletionException(e);
+        } catch (ListingPool.BusyException e) {
+            throw ApiException.busy(e.getMessage());
         }
     }
 
     private CompletionStage<PackageApi.Made> make(Path upload, Call call) {
-        return explained(CompletableFuture.supplyAsync(() -> pack(upload), HASHING), "made").thenCompose(packed ->
+        String tenant = tenantOf(call);
+        return explained(CompletableFuture.supplyAsync(() -> pack(upload, tenant), HASHING), "made").thenCompose(packed ->
                 store(packed.file(), call).whenCompleteAsync((stored, failure) -> delete(packed), HASHING)
                         .thenApply(stored -> new PackageApi.Made(
                                 stored.digest(), packed.sentences(), Objects.requireNonNullElse(stored.warnings(), List.of()))));
     }
 
     /** Beside the upload, where the next start removes what a crash has left. */
-    private static Packed pack(Path upload) {
-        PACKING.acquireUninterruptibly();
-        try {
+    private static Packed pack(Path upload, String tenant) {
+        ListingPool.Account account = ListingPool.SHARED.open(tenant);
+        try (account) {
             return Packer.pack(upload, upload.getParent());
         } catch (PackingException e) {
             throw new CompletionException(RolePackage.refusal(e));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } finally {
-            PACKING.release();
         }
     }
 

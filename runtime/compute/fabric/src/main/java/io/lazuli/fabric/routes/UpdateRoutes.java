@@ -120,8 +120,8 @@ public record UpdateRoutes(
     private CompletionStage<Answer<Deployed>> deploy(UpdateApi.Deploy request, Call call) {
         UpdateService.Change change = ChangeParameters.read(request.change());
         IfExists ifExists = ifExists(request.staged(), request.update());
-        CompletionStage<String> stored = request.digest() != null
-                ? usable(request.digest(), call) : call.upload(file -> PackageRoutes.explained(packages.store(file), "stored"));
+        CompletionStage<String> stored = request.digest() != null ? usable(request.digest(), call)
+                : call.upload(file -> PackageRoutes.explained(packages.store(file, PackageRoutes.tenantOf(call)), "stored"));
         return stored.thenCompose(digest -> updates(call).deploy(request.name(), digest, ifExists, change))
                 .thenApply(UpdateRoutes::answer).thenApply(answer -> new Answer<>(answer.status(), answer.reply()));
     }

@@ -45,8 +45,8 @@ import io.lazuli.host.link.LinkServer;
 import io.lazuli.host.link.NodeServices;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.network.SandboxNetworks;
+import io.lazuli.host.packages.InspectingClassLoader;
 import io.lazuli.host.packages.PackageCache;
-import io.lazuli.host.packages.RoleClassLoader;
 import io.lazuli.host.place.NameFiles;
 import io.lazuli.host.place.RunAllocator;
 import io.lazuli.host.process.RoleHost;
@@ -312,7 +312,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 instanceSurroundings.hostNames().learn(catalog);
                 containers.learn(catalog);
                 services.learn(catalog.callableRoles(), (digest, name) -> instanceSurroundings.packages().open(digest)
-                        .thenApplyAsync(jars -> RoleClassLoader.finds(jars, name), blocking));
+                        .thenApplyAsync(jars -> InspectingClassLoader.finds(jars, name), blocking));
                 if (assign.instances().stream().anyMatch(InstanceSpec::needsNetwork)
                         || catalog.roles().stream().anyMatch(role -> role.exposure().anyPort())) {
                     // Code may look up a private name as its first step, and clients cache that a name is unknown.

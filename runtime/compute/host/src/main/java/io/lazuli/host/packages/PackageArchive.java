@@ -3,6 +3,7 @@ package io.lazuli.host.packages;
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.kernel.config.TextEncoding;
 import io.lazuli.packing.JavaArchive;
+import io.lazuli.packing.ListingPool;
 import io.lazuli.packing.PackedZip;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.PackingLimits;
@@ -19,8 +20,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
@@ -35,31 +34,38 @@ final class PackageArchive implements AutoCloseable {
 
     private static final Pattern LIBRARY = Pattern.compile("lib/[^/]+\\.jar");
     private static final int BUFFER_BYTES = 64 << 10;
-    /** The items of a large folder take much of a node's heap, so the archives of a process take turns. */
-    private static final Lock READING_FOLDER = new ReentrantLock(true);
 
     private final ZipFile zip;
     private final Path file;
+    private final ListingPool.Account account;
     private final long maxUnpackedBytes;
     private Optional<Tree> folder = Optional.empty();
-    private boolean hasTurn;
 
-    private PackageArchive(ZipFile zip, Path file, long bytes) {
+    private PackageArchive(ZipFile zip, Path file, long bytes, ListingPool.Account account) {
+        this.account = account;
         this.zip = zip;
         this.file = file;
         this.maxUnpackedBytes = PackingLimits.maxUnpackedBytes(bytes);
     }
 
+    /** The same thread must close it. Its lists count for the thread's account, or else for the cloud's owners. */
     static PackageArchive open(Path file) throws IOException, InvalidPackageException {
         long bytes = Files.size(file);
         if (bytes > PackageLimits.MAX_PACKAGE_BYTES) {
             throw new InvalidPackageException(Code.TOO_LARGE, "the package has " + bytes + " bytes, more than "
                     + (PackageLimits.MAX_PACKAGE_BYTES >> 20) + " MiB");
         }
-        CentralDirectory.check(CentralDirectory.sizeBytes(file));
+        long directoryBytes = CentralDirectory.sizeBytes(file);
+        CentralDirectory.check(directoryBytes);
+        ListingPool.Account account = ListingPool.SHARED.open("");
         try {
-            return new PackageArchive(new ZipFile(file.toFile()), file, bytes);
-        } catch (ZipException e) {
+            ListingPool.charge(directoryBytes);
+            return new PackageArchive(new ZipFile(file.toFile()), file, bytes, account);
+        } catch (IOException | RuntimeException e) {
+            account.close();
+            if (!(e instanceof ZipException)) {
+                throw e;
+            }
             throw new InvalidPackageException(Code.NOT_A_JAR, "the package is not a jar file: " + e.getMessage());
         }
     }
@@ -92,14 +98,9 @@ final class PackageArchive implements AutoCloseable {
         }
     }
 
-    /**
-     * The checked items of a package that was made of a folder. From then on the other methods follow its links. The same thread
-     * must close the archive.
-     */
+    /** The checked items of a package that was made of a folder. From then on the other methods follow its links. */
     Optional<Tree> readFolder() throws IOException, PackingException {
-        if (!hasTurn && PackedZip.isPacked(zip)) {
-            READING_FOLDER.lock();
-            hasTurn = true;
+        if (folder.isEmpty() && PackedZip.isPacked(zip)) {
             folder = Optional.of(PackedZip.read(zip, file));
         }
         return folder;
@@ -181,10 +182,8 @@ final class PackageArchive implements AutoCloseable {
     @Override
     public void close() throws IOException {
         folder = Optional.empty();
-        if (hasTurn) {
-            hasTurn = false;
-            READING_FOLDER.unlock();
+        try (account) {
+            zip.close();
         }
-        zip.close();
     }
 }

@@ -26,6 +26,11 @@ public interface PackageSource extends PackageFetcher {
      */
     CompletionStage<String> store(Path jar);
 
+    /** The same for a tenant, whose packages wait for each other and not for those of others. It is empty for the owners. */
+    default CompletionStage<String> store(Path jar, String tenant) {
+        return store(jar);
+    }
+
     /** Whether the package is stored. If so, it is safe from collection for the grace time from now. */
     CompletionStage<Boolean> keep(String digest);
 

@@ -2,7 +2,6 @@ package io.lazuli.host.packages;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -21,8 +20,8 @@ public final class RoleClassLoader extends URLClassLoader {
 
     private static final List<String> SHARED_PREFIXES =
             List.of("io.lazuli.role.", "org.apache.pekko.", "scala.", "com.typesafe.config.", "org.slf4j.");
-    private static final String JACKSON_ANNOTATIONS = "com.fasterxml.jackson.annotation.";
-    private static final List<String> JACKSON_FILES =
+    static final String JACKSON_ANNOTATIONS = "com.fasterxml.jackson.annotation.";
+    static final List<String> JACKSON_FILES =
             List.of("com/fasterxml/jackson/databind/ObjectMapper.class", "tools/jackson/databind/ObjectMapper.class");
 
     static {
@@ -30,11 +29,11 @@ public final class RoleClassLoader extends URLClassLoader {
     }
 
     private final ClassLoader host;
-    private final Optional<CodeRun> run;
+    private final CodeRun run;
     private final boolean hasJackson;
 
-    private RoleClassLoader(String name, Optional<CodeRun> run, URL[] jars) {
-        super(name, jars, ClassLoader.getPlatformClassLoader());
+    private RoleClassLoader(CodeRun run, URL[] jars) {
+        super(run.toString(), jars, ClassLoader.getPlatformClassLoader());
         this.host = RoleClassLoader.class.getClassLoader();
         this.run = run;
         this.hasJackson = JACKSON_FILES.stream().anyMatch(file -> findResource(file) != null);
@@ -45,23 +44,8 @@ public final class RoleClassLoader extends URLClassLoader {
         return hasJackson;
     }
 
-    /** For code that runs. */
     public static RoleClassLoader of(CodeRun run, RoleJars jars) throws IOException {
-        return new RoleClassLoader(run.toString(), Optional.of(run), urls(jars));
-    }
-
-    /** For classes that are only looked at. @param name shown in stack traces */
-    static RoleClassLoader of(String name, RoleJars jars) throws IOException {
-        return new RoleClassLoader(name, Optional.empty(), urls(jars));
-    }
-
-    /** Whether the code of a package would find this class. Blocks. */
-    public static boolean finds(RoleJars jars, String className) {
-        try (RoleClassLoader loader = of("search", jars)) {
-            return isShared(className) || loader.getResource(className.replace('.', '/') + ".class") != null;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new RoleClassLoader(run, urls(jars));
     }
 
     /** The run whose classes are loaded by this loader or by one below it; empty if there is none. */
@@ -70,7 +54,7 @@ public final class RoleClassLoader extends URLClassLoader {
         while (above != null && !(above instanceof RoleClassLoader)) {
             above = above.getParent();
         }
-        return above instanceof RoleClassLoader role ? role.run : Optional.empty();
+        return above instanceof RoleClassLoader role ? Optional.of(role.run) : Optional.empty();
     }
 
     private static URL[] urls(RoleJars jars) throws MalformedURLException {
@@ -103,7 +87,7 @@ public final class RoleClassLoader extends URLClassLoader {
         }
     }
 
-    private static boolean isShared(String name) {
+    static boolean isShared(String name) {
         for (String prefix : SHARED_PREFIXES) {
             if (name.startsWith(prefix)) {
                 return true;

@@ -12,6 +12,7 @@ import io.lazuli.host.site.PackagePages;
 import io.lazuli.host.site.ZipSource;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.packing.JavaArchive;
+import io.lazuli.packing.ListingPool;
 import io.lazuli.packing.NodeProject;
 import io.lazuli.packing.PackedZip;
 import io.lazuli.packing.PackingException;
@@ -75,8 +76,10 @@ public final class RolePackage {
             List<Path> libraries = archive.unpackLibraries(scratch);
             long directoryBytes = CentralDirectory.sizeBytes(jar);
             for (Path library : libraries) {
-                directoryBytes += CentralDirectory.sizeBytes(library);
+                long libraryBytes = CentralDirectory.sizeBytes(library);
+                directoryBytes += libraryBytes;
                 CentralDirectory.check(directoryBytes);
+                ListingPool.charge(libraryBytes);
                 checkIsJar(library);
             }
             checkClasses(manifest, offeredClasses(archive.text(SERVICES_PATH)), new RoleJars(jar, libraries));
@@ -191,7 +194,7 @@ public final class RolePackage {
 
     private static void checkClasses(PackageManifest manifest, List<String> offered, RoleJars jars)
             throws IOException, InvalidPackageException {
-        try (RoleClassLoader loader = RoleClassLoader.of("validation", jars)) {
+        try (InspectingClassLoader loader = new InspectingClassLoader(jars)) {
             for (String name : offered) {
                 load(loader, name, SERVICES_PATH);
             }
@@ -203,7 +206,7 @@ public final class RolePackage {
         }
     }
 
-    private static Class<?> load(RoleClassLoader loader, String name, String namedBy) throws InvalidPackageException {
+    private static Class<?> load(ClassLoader loader, String name, String namedBy) throws InvalidPackageException {
         try {
             return Class.forName(name, false, loader);
         } catch (ClassNotFoundException e) {

@@ -48,6 +48,7 @@ public sealed interface GrantedCaller extends Caller permits TokenCaller, Signed
     }
 
     /** Its {@link #share}. It is empty for an owner of the cloud. */
+    @Override
     default Optional<String> tenant() {
         return mayInCloud(Permission.OWN) ? Optional.empty() : Optional.of(share());
     }
