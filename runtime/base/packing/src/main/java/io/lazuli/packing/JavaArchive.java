@@ -4,6 +4,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
@@ -49,8 +52,16 @@ public final class JavaArchive {
         }
         // In a signed jar a section for each entry follows, and the head may end in the middle of one.
         String mainSection = head.split("(?<=\n)\r?\n", 2)[0];
+        // The JDK logs a warning for each repeated name, and takes the last.
+        Map<String, String> attributes = new LinkedHashMap<>();
+        for (String attribute : mainSection.split("(?<=\n|\r(?!\n))(?! )")) {
+            String name = attribute.split(":", 2)[0].toLowerCase(Locale.ROOT);
+            attributes.remove(name);
+            attributes.put(name, attribute);
+        }
         try {
-            Manifest manifest = new Manifest(new ByteArrayInputStream(mainSection.getBytes(StandardCharsets.ISO_8859_1)));
+            Manifest manifest = new Manifest(
+                    new ByteArrayInputStream(String.join("", attributes.values()).getBytes(StandardCharsets.ISO_8859_1)));
             return Optional.ofNullable(manifest.getMainAttributes().getValue(Attributes.Name.MAIN_CLASS)).map(String::strip);
         } catch (IOException malformed) {
             return Optional.empty();

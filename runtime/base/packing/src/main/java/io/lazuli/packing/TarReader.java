@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.TreeMap;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -39,7 +38,7 @@ final class TarReader {
     /** @param spool empty; the files of the tree can be read while it is open */
     static Tree read(Path file, FileChannel spool) throws IOException, PackingException {
         try (InputStream raw = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES);
-                Metered in = new Metered(isGzip(head(file)) ? new GZIPInputStream(raw, BUFFER_BYTES) : raw)) {
+                Metered in = new Metered(isGzip(head(file)) ? new GzipInput(raw, BUFFER_BYTES) : raw)) {
             return new TarReader(spool, Files.size(file)).read(in);
         }
     }

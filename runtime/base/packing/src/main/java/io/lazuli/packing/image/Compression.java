@@ -1,11 +1,11 @@
 package io.lazuli.packing.image;
 
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import io.lazuli.packing.GzipInput;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HexFormat;
-import java.util.zip.GZIPInputStream;
 
 /** How a layer or an archive is compressed. Its first bytes decide, because tools write wrong media types. */
 public enum Compression {
@@ -38,7 +38,7 @@ public enum Compression {
         in.reset();
         return switch (compression) {
             case NONE -> in;
-            case GZIP -> new GZIPInputStream(in, BUFFER_BYTES);
+            case GZIP -> new GzipInput(in, BUFFER_BYTES);
             case ZSTD -> zstd(in);
         };
     }
