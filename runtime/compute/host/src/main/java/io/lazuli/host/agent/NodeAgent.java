@@ -32,6 +32,7 @@ import io.lazuli.host.code.PeerBoard;
 import io.lazuli.host.container.Containers;
 import io.lazuli.host.disk.DiskHolds;
 import io.lazuli.host.disk.DiskNeeds;
+import io.lazuli.host.disk.RoleFiles;
 import io.lazuli.host.identity.LinkedTokens;
 import io.lazuli.host.identity.TokenEndpoint;
 import io.lazuli.host.image.ImageLayers;
@@ -217,7 +218,9 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 new RoleHost.Surroundings(
                         settings, storage, logs, logDirectory, dataDirectory.resolve("host/work"), nodeResources));
         this.jobs = new NodeJobs(context, node, instanceSurroundings, dataDirectory, blocking);
-        this.diskHolds = new DiskHolds(context, node, settings, dataDirectory.resolve("host"), disk, jobs, volumes::usedBytes);
+        this.diskHolds = new DiskHolds(context, node, settings,
+                new RoleFiles(dataDirectory.resolve("host"), volumes::directories, nodeResources::processes),
+                dataDirectory.resolve("log"), disk, jobs);
         this.subscribers = new ReportSubscribers(context, timers, Duration.ofMillis(settings.reportDelayMillis()));
         this.instances = new RunningInstances(context, instanceSurroundings, roleHosts, publisher, subscribers::reportSoon);
         context.getSystem().receptionist().tell(Receptionist.register(NodeAgentProtocol.SERVICE_KEY, context.getSelf()));

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -51,20 +50,20 @@ public final class DiskHolds {
     private final HostSettings settings;
     private final DiskNeeds needs;
     private final NodeJobs jobs;
-    private final Supplier<Map<InstanceKey, Long>> volumeBytes;
+    private final RoleFiles files;
     private final Map<CopyId, Hold> holds = new TreeMap<>();
 
-    /** Starts the watch as a child of the agent. */
-    public DiskHolds(ActorContext<Command> agent, NodeId node, HostSettings settings, Path host, DiskNeeds needs, NodeJobs jobs,
-            Supplier<Map<InstanceKey, Long>> volumeBytes) {
+    /** Starts the watch as a child of the agent. It also limits the logs of roles in the node's directory {@code logs}. */
+    public DiskHolds(ActorContext<Command> agent, NodeId node, HostSettings settings, RoleFiles files, Path logs, DiskNeeds needs,
+            NodeJobs jobs) {
         this.agent = agent;
         this.node = node;
         this.settings = settings;
         this.needs = needs;
         this.jobs = jobs;
-        this.volumeBytes = volumeBytes;
+        this.files = files;
         ActorRef<Command> self = agent.getSelf();
-        agent.spawn(DiskWatch.create(needs, node, host, volumeBytes, interval(), owner -> self.tell(new Filled(owner))), "disk",
+        agent.spawn(DiskWatch.create(needs, node, files, logs, interval(), owner -> self.tell(new Filled(owner))), "disk",
                 DispatcherSelector.blocking());
     }
 
@@ -119,7 +118,7 @@ public final class DiskHolds {
         }
         String roles = keys.stream().map(key -> key.deployment() + "/" + key.role()).distinct().collect(Collectors.joining(", "));
         needs.warnings().raise(cause, "the instances of " + roles + " on " + node + " are stopped, because their files in "
-                + owner.place(volumeBytes.get().keySet()) + " filled its disk; "
+                + files.placeOf(owner) + " filled its disk; "
                 + (owner.isShared() ? "delete these files, " : "")
                 + "correct the role and deploy it, or start each again, as with 'lazuli restart " + keys.getFirst() + "'");
     }

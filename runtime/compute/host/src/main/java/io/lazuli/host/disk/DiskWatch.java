@@ -1,6 +1,5 @@
 package io.lazuli.host.disk;
 
-import io.lazuli.host.InstanceKey;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
 import java.io.IOException;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -23,40 +21,61 @@ final class DiskWatch {
     /** The pause after a look is so many times as long as the look, at least. */
     private static final int PAUSE_FACTOR = 4;
     private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
+    /** While the disk has ample room, files are measured so often, and in at most one part in so many of the time. */
+    private static final Duration AMPLE_INTERVAL = Duration.ofSeconds(30);
+    private static final int AMPLE_PAUSE_FACTOR = 100;
+    /** By then a node has found its volumes. Until they are measured, they count as new. */
+    private static final Duration FIRST_DELAY = Duration.ofSeconds(10);
+    /** The logs of roles get one part in so many of the disk, or of the reserve while the disk is low. */
+    private static final int LOG_PARTS_OF_DISK = 10;
+    private static final int LOG_PARTS_OF_RESERVE = 4;
 
     enum Tick { LOOK }
 
     private final DiskNeeds needs;
     private final NodeId node;
-    private final Path host;
-    private final Supplier<Map<InstanceKey, Long>> volumeBytes;
+    private final RoleFiles files;
+    private final LogTrimmer logs;
     private final DiskJudge judge;
+    private long nextMeasurementNanos = Clock.system().nanos() + FIRST_DELAY.toNanos();
+    private boolean hasLooked;
+    private boolean wasLow;
 
-    private DiskWatch(DiskNeeds needs, NodeId node, Path host, Supplier<Map<InstanceKey, Long>> volumeBytes) {
+    private DiskWatch(DiskNeeds needs, NodeId node, RoleFiles files, Path logs) {
         this.needs = needs;
         this.node = node;
-        this.host = host;
-        this.volumeBytes = volumeBytes;
+        this.files = files;
+        this.logs = new LogTrimmer(logs);
         this.judge = new DiskJudge(needs.reserveBytes());
     }
 
-    static Behavior<Tick> create(DiskNeeds needs, NodeId node, Path host, Supplier<Map<InstanceKey, Long>> volumeBytes,
-            Duration interval, Consumer<FileOwner> stop) {
+    static Behavior<Tick> create(
+            DiskNeeds needs, NodeId node, RoleFiles files, Path logs, Duration interval, Consumer<FileOwner> stop) {
         return Behaviors.supervise(Behaviors.<Tick>withTimers(timers -> {
-            DiskWatch watch = new DiskWatch(needs, node, host, volumeBytes);
+            DiskWatch watch = new DiskWatch(needs, node, files, logs);
             timers.startSingleTimer(Tick.LOOK, Duration.ZERO);
             return Behaviors.receiveMessage(tick -> {
                 long beginNanos = Clock.system().nanos();
                 watch.look().ifPresent(stop);
-                long pauseNanos = Math.max(interval.toNanos(), PAUSE_FACTOR * (Clock.system().nanos() - beginNanos));
-                timers.startSingleTimer(Tick.LOOK, Duration.ofNanos(pauseNanos));
+                long pauseNanos = watch.wasLow ? PAUSE_FACTOR * (Clock.system().nanos() - beginNanos) : 0;
+                timers.startSingleTimer(Tick.LOOK, Duration.ofNanos(Math.max(interval.toNanos(), pauseNanos)));
                 return Behaviors.same();
             });
         })).onFailure(SupervisorStrategy.restartWithBackoff(interval, MAX_BACKOFF, 0));
     }
 
     private Optional<FileOwner> look() throws IOException {
-        DiskJudge.Look look = measure();
+        long freeBytes = needs.disk().freeBytes();
+        boolean isFirst = !hasLooked;
+        hasLooked = true;
+        if (judge.isLow(freeBytes) || wasLow || Clock.system().nanos() - nextMeasurementNanos >= 0) {
+            return judge(measure(freeBytes));
+        }
+        // A node starts without working directories, and does not know its volumes yet.
+        return isFirst ? judge(new DiskJudge.Look(freeBytes, Map.of())) : Optional.empty();
+    }
+
+    private Optional<FileOwner> judge(DiskJudge.Look look) {
         DiskJudge.Verdict verdict = judge.judge(look);
         if (verdict.named().isEmpty()) {
             needs.warnings().clear(CAUSE);
@@ -66,22 +85,26 @@ final class DiskWatch {
         return verdict.toStop();
     }
 
-    private DiskJudge.Look measure() throws IOException {
-        long freeBytes = needs.disk().freeBytes();
-        if (!judge.isLow(freeBytes)) {
-            return new DiskJudge.Look(freeBytes, Map.of());
+    private DiskJudge.Look measure(long freeBytes) throws IOException {
+        long beginNanos = Clock.system().nanos();
+        if (files.sharesDisk(logs.directory())) {
+            logs.trimTo(judge.isLow(freeBytes) ? needs.reserveBytes() / LOG_PARTS_OF_RESERVE
+                    : needs.disk().totalBytes() / LOG_PARTS_OF_DISK);
         }
-        Map<FileOwner, Long> bytes = WorkFiles.bytesByOwner(host);
-        volumeBytes.get().forEach((key, used) -> bytes.merge(FileOwner.of(key), used, Long::sum));
+        Map<FileOwner, Long> bytes = files.bytesByOwner();
+        long endNanos = Clock.system().nanos();
+        nextMeasurementNanos = endNanos + Math.max(AMPLE_INTERVAL.toNanos(), AMPLE_PAUSE_FACTOR * (endNanos - beginNanos));
         // The room is read again. Otherwise a baseline could have files whose room is lost only later, and they would not count.
-        return new DiskJudge.Look(needs.disk().freeBytes(), bytes);
+        DiskJudge.Look look = new DiskJudge.Look(needs.disk().freeBytes(), bytes);
+        wasLow = judge.isLow(look.freeBytes());
+        return look;
     }
 
     /** Sizes are rounded down to a power of two, because each new text is logged and sent to all nodes. */
     private String warning(List<FileOwner> named, DiskJudge.Look look) {
         return "on the nearly full disk of " + node + ", " + named.stream()
                 .map(owner -> owner + " has at least " + Long.highestOneBit(look.bytes().get(owner) >> 20) + " MiB in "
-                        + owner.place(volumeBytes.get().keySet()))
+                        + files.placeOf(owner))
                 .collect(Collectors.joining(" and ")) + "; make it keep fewer files, or it is stopped when they fill the disk";
     }
 }

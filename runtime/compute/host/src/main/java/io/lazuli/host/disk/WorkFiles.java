@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class WorkFiles extends SimpleFileVisitor<Path> {
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkFiles.class);
-    /** Of one working directory. What lies beyond is not counted. */
+    /** Of one directory whose lengths count. What lies beyond is not counted. */
     private static final int MAX_FILES = 1_000_000;
     /** A file takes whole blocks, and this is their usual size. */
     private static final long BLOCK_BYTES = 4_096;
@@ -34,22 +34,38 @@ final class WorkFiles extends SimpleFileVisitor<Path> {
 
     /** @param host has {@code instances/DEPLOYMENT.ROLE.RUN}, the like in {@code takeovers}, and {@code work/DEPLOYMENT} */
     static Map<FileOwner, Long> bytesByOwner(Path host) throws IOException {
-        Map<FileOwner, Long> bytes = new HashMap<>();
+        Map<Path, FileOwner> owners = new HashMap<>();
         List<Path> runs = new ArrayList<>(entries(host.resolve("instances")));
         runs.addAll(entries(host.resolve("takeovers")));
         for (Path run : runs) {
             String[] parts = run.getFileName().toString().split("\\.", 3);
             if (parts.length == 3) {
-                bytes.merge(new FileOwner(parts[0], parts[1]), bytesBelow(run), Long::sum);
+                owners.put(run, new FileOwner(parts[0], parts[1]));
             }
         }
         for (Path shared : entries(host.resolve("work"))) {
-            bytes.put(new FileOwner(shared.getFileName().toString(), ""), bytesBelow(shared));
+            owners.put(shared, new FileOwner(shared.getFileName().toString(), ""));
         }
+        return bytesByOwner(owners);
+    }
+
+    /** Without GNU {@code find}, as on macOS, it counts lengths. */
+    static Map<FileOwner, Long> bytesByOwner(Map<Path, FileOwner> owners) throws IOException {
+        Map<Path, DiskUsage> usages = new HashMap<>();
+        try {
+            usages.putAll(DiskWalk.measure(owners.keySet(), false));
+        } catch (IOException e) {
+            LOG.debug("The lengths of files count in place of their blocks", e);
+            for (Path directory : owners.keySet()) {
+                usages.put(directory, new DiskUsage(0, bytesBelow(directory)));
+            }
+        }
+        Map<FileOwner, Long> bytes = new HashMap<>();
+        usages.forEach((directory, usage) -> bytes.merge(owners.get(directory), usage.diskBytes(), DiskUsage::sum));
         return bytes;
     }
 
-    private static List<Path> entries(Path directory) throws IOException {
+    static List<Path> entries(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -66,7 +67,7 @@ public final class NodeResources {
      */
     public ResourceConsumer admit(InstanceKey key, Resources limits) {
         return new ResourceConsumer(
-                this, kernel, cgroups, key.deployment() + "." + key.role() + "-" + admitted.incrementAndGet(), limits);
+                this, kernel, cgroups, key, key.deployment() + "." + key.role() + "-" + admitted.incrementAndGet(), limits);
     }
 
     /** From the last sample. Instances that report the same process get equal shares of it. Returns at once. */
@@ -81,6 +82,13 @@ public final class NodeResources {
                     instance.pid()))));
         }
         return uses;
+    }
+
+    /** The instance or run that each process belongs to, by its pid and from the last sample. Blocks. */
+    public Map<Long, InstanceKey> processes() {
+        Map<Long, InstanceKey> keys = new HashMap<>();
+        consumers.forEach(consumer -> consumer.pids().forEach(pid -> keys.put(pid, consumer.key())));
+        return keys;
     }
 
     /** Which limits of what runs now the kernel does not enforce, and why; empty if it enforces all. Returns at once. */

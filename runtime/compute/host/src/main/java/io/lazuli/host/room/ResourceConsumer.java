@@ -1,5 +1,6 @@
 package io.lazuli.host.room;
 
+import io.lazuli.host.InstanceKey;
 import io.lazuli.host.Resources;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ public final class ResourceConsumer implements AutoCloseable {
     private final NodeResources nodeResources;
     private final Kernel kernel;
     private final Cgroups cgroups;
+    private final InstanceKey key;
     private final String name;
     /** All below is guarded by this object, unless it is volatile. */
     private final Map<Controller, Cgroup> groups = new EnumMap<>(Controller.class);
@@ -52,10 +54,12 @@ public final class ResourceConsumer implements AutoCloseable {
     private String remedy = "raise 'resources.memory', or look for a leak";
     private boolean closed;
 
-    ResourceConsumer(NodeResources nodeResources, Kernel kernel, Cgroups cgroups, String name, Resources limits) {
+    ResourceConsumer(NodeResources nodeResources, Kernel kernel, Cgroups cgroups, InstanceKey key, String name,
+            Resources limits) {
         this.nodeResources = nodeResources;
         this.kernel = kernel;
         this.cgroups = cgroups;
+        this.key = key;
         this.name = name;
         this.limits = limits;
     }
@@ -211,6 +215,15 @@ public final class ResourceConsumer implements AutoCloseable {
     /** Why it has no cgroup for a limit. */
     Map<Controller, String> problems() {
         return problems;
+    }
+
+    InstanceKey key() {
+        return key;
+    }
+
+    /** As of the last sample. */
+    synchronized List<Long> pids() {
+        return processes.stream().map(ProcessStat::pid).toList();
     }
 
     Stream<Long> rootPids() {

@@ -66,6 +66,6 @@ public interface InstanceVolumes {
     /** Completes when the snapshots after the stops so far are stored or have failed. */
     CompletionStage<Void> flush();
 
-    /** The bytes in the volumes of each instance, as last measured. */
-    Map<InstanceKey, Long> usedBytes();
+    /** Where the node keeps each volume that it knows, with the volume's instance. A directory need not exist. */
+    Map<Path, InstanceKey> directories();
 }

@@ -3,6 +3,7 @@ package io.lazuli.host.volume;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +37,7 @@ final class NoVolumes implements InstanceVolumes {
     }
 
     @Override
-    public Map<InstanceKey, Long> usedBytes() {
+    public Map<Path, InstanceKey> directories() {
         return Map.of();
     }
 }

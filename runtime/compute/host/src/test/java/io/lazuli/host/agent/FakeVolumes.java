@@ -86,7 +86,7 @@ final class FakeVolumes implements InstanceVolumes {
     }
 
     @Override
-    public Map<InstanceKey, Long> usedBytes() {
+    public Map<Path, InstanceKey> directories() {
         return Map.of();
     }
 }

@@ -55,8 +55,39 @@ class DiskJudgeTest {
         assertEquals(Optional.empty(), look(990, 400, 0).toStop());
     }
 
+    @Test
+    void aRoleThatTakesTheDiskAtOnceIsNamedAloneAlthoughItsNeighbourIsLarger() {
+        look(5_000, 9_000, 0);
+
+        assertEquals(new Verdict(List.of(LEAK), Optional.of(LEAK)), look(0, 9_020, 4_980));
+        assertEquals(new Verdict(List.of(LEAK), Optional.empty()), look(0, 9_020, 4_980));
+    }
+
+    @Test
+    void aRoleThatLeavesJustTheReserveIsStoppedInPlaceOfTheNeighbourThatWritesNext() {
+        look(5_000, 9_000, 0);
+
+        assertEquals(new Verdict(List.of(LEAK), Optional.empty()), look(1_001, 9_000, 3_999));
+        assertEquals(new Verdict(List.of(LEAK), Optional.of(LEAK)), look(951, 9_050, 3_999));
+        assertEquals(new Verdict(List.of(LEAK), Optional.empty()), look(901, 9_100, 3_999));
+        assertEquals(Optional.of(CACHE), look(601, 9_400, 3_999).toStop());
+    }
+
+    @Test
+    void aRoleThatHasMadeTheDiskTightIsNamedBesideTheOneThatFillsIt() {
+        look(2_001, 9_000, 0);
+
+        assertEquals(List.of(CACHE, LEAK), look(1_901, 9_000, 100).named());
+    }
+
+    @Test
+    void aSmallRoleIsNotNamedForALargeLossThatNoRoleExplains() {
+        look(50_000, 800, 0);
+
+        assertEquals(NOTHING, look(0, 800, 0));
+    }
+
     private Verdict look(long free, long cache, long leak) {
-        Map<FileOwner, Long> bytes = judge.isLow(free << 20) ? Map.of(CACHE, cache << 20, LEAK, leak << 20) : Map.of();
-        return judge.judge(new Look(free << 20, bytes));
+        return judge.judge(new Look(free << 20, Map.of(CACHE, cache << 20, LEAK, leak << 20)));
     }
 }

@@ -1,5 +1,7 @@
 package io.lazuli.host.disk;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import io.lazuli.host.InstanceKey;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.NodeWarnings;
@@ -43,20 +45,39 @@ class DiskWatchTest {
                 new NodeWarnings(), filled -> CompletableFuture.completedStage(true));
         TestProbe<FileOwner> stopped = kit.createTestProbe();
 
-        kit.spawn(DiskWatch.create(needs, new NodeId("node-1"), host, Map::of, Duration.ofMillis(10), stopped.ref()::tell));
+        kit.spawn(DiskWatch.create(needs, new NodeId("node-1"), new RoleFiles(host, Map::of, Map::of), host.resolve("log"),
+                Duration.ofMillis(10), stopped.ref()::tell));
 
         stopped.expectMessage(new FileOwner("shop", "greedy"));
     }
 
     @Test
-    void volumesCountForTheirRole() {
+    void onALowDiskLogsKeepAQuarterOfTheReserve() throws IOException {
+        Path logs = Files.createDirectories(host.resolve("log/instances/shop"));
+        Path flooded = Files.write(logs.resolve("web.0.log"), new byte[2 << 20]);
+        DiskNeeds needs = new DiskNeeds(() -> 7 * MIB, 4 * MIB, new NodeWarnings(), filled -> new CompletableFuture<>());
+
+        kit.spawn(DiskWatch.create(needs, new NodeId("node-1"), new RoleFiles(host, Map::of, Map::of), host.resolve("log"),
+                Duration.ofMillis(10), owner -> { }));
+
+        kit.createTestProbe().awaitAssert(Duration.ofSeconds(30), () -> {
+            assertFalse(Files.exists(flooded));
+            return null;
+        });
+    }
+
+    @Test
+    void volumesCountForTheirRole() throws IOException {
+        Path volume = Files.createDirectory(host.resolve("volume"));
+        Files.write(volume.resolve("data"), new byte[9 << 20]);
+        RoleFiles files = new RoleFiles(host, () -> Map.of(volume, InstanceKey.parse("wiki/web/0")), Map::of);
         Queue<Long> earlyFreeBytes = new ArrayDeque<>(List.of(12 * MIB));
         DiskNeeds needs = new DiskNeeds(() -> Objects.requireNonNullElse(earlyFreeBytes.poll(), 3 * MIB), 4 * MIB,
                 new NodeWarnings(), filled -> CompletableFuture.completedStage(true));
         TestProbe<FileOwner> stopped = kit.createTestProbe();
 
-        kit.spawn(DiskWatch.create(needs, new NodeId("node-1"), host, () -> Map.of(InstanceKey.parse("wiki/web/0"), 9 * MIB),
-                Duration.ofMillis(10), stopped.ref()::tell));
+        kit.spawn(DiskWatch.create(needs, new NodeId("node-1"), files, host.resolve("log"), Duration.ofMillis(10),
+                stopped.ref()::tell));
 
         stopped.expectMessage(new FileOwner("wiki", "web"));
     }

@@ -13,6 +13,7 @@ import io.lazuli.fabric.volume.VolumeOrder;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.VolumeMount;
 import io.lazuli.volume.snapshot.SnapshotReader;
+import io.lazuli.volume.store.VolumeCounting;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -24,6 +25,8 @@ final class VolumeItems {
     /** A cloud that cannot read extended attributes refuses the item before any pack is sent. */
     private static final int FORMAT_WITH_ATTRIBUTES = 2;
     private static final String EXPIRES_AT = "expiresAt";
+    /** A restore gives a volume a new id, which must say the same. Earlier releases ignore it. */
+    private static final String COUNTS_BLOCKS = "countsBlocks";
     private static final String REPLACED_PREFIX = "replaced-";
     private static final int REPLACED_ID_CHARS = 8;
 
@@ -39,6 +42,9 @@ final class VolumeItems {
                 .put("sequence", volume.history().sequence()).put(Item.STALE_CAUSE, staleCause);
         if (volume.retention().expiresAtMillis() != 0) {
             json.put(EXPIRES_AT, time(volume.retention().expiresAtMillis()));
+        }
+        if (VolumeCounting.countsBlocks(volume)) {
+            json.put(COUNTS_BLOCKS, true);
         }
         volume.newest().ifPresent(last -> json.put(Item.SNAPSHOT_AT, time(last.atMillis())).put("root", last.root().reference())
                 .put("entries", last.root().entries()).put("lengthBytes", last.root().lengthBytes()));
@@ -62,6 +68,10 @@ final class VolumeItems {
 
     static boolean hasAttributes(Item item) {
         return item.properties().path("format").asInt() == FORMAT_WITH_ATTRIBUTES;
+    }
+
+    static boolean countsBlocks(Item item) {
+        return item.properties().path(COUNTS_BLOCKS).asBoolean();
     }
 
     static boolean hasNameOf(Item item, Volume volume) {

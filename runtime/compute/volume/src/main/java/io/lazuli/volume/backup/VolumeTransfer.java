@@ -26,6 +26,7 @@ import io.lazuli.volume.snapshot.SnapshotDamagedException;
 import io.lazuli.volume.snapshot.SnapshotReader;
 import io.lazuli.volume.store.PackInventory;
 import io.lazuli.volume.store.StoredVolumes;
+import io.lazuli.volume.store.VolumeCounting;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Comparator;
@@ -149,7 +150,7 @@ public record VolumeTransfer(ContainerItems containers, VolumeCatalog catalog, P
     @Override
     public String begin(Item item, RestoreOptions options) {
         check(item, options);
-        String id = UUID.randomUUID().toString().replace("-", "");
+        String id = (VolumeItems.countsBlocks(item) ? VolumeCounting.newId() : UUID.randomUUID()).toString().replace("-", "");
         return id + " " + containers.begin(containers.fresh(ACCOUNT, CONTAINER_PREFIX + id), options);
     }
 

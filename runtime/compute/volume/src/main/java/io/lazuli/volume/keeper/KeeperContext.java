@@ -4,11 +4,11 @@ import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.volume.snapshot.ProjectPermits;
 import io.lazuli.volume.store.VolumePacks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
-import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -20,4 +20,4 @@ import java.util.function.Supplier;
  * @param periodicSnapshots limits how many of these and of those for backups run at once
  */
 record KeeperContext(String node, Path directory, VolumeCatalog catalog, VolumePacks packs, Predicate<InstanceSpec> isLiving,
-        Clock clock, Supplier<UUID> ids, Duration snapshotInterval, Semaphore periodicSnapshots, FormatLevel level) {}
+        Clock clock, Supplier<UUID> ids, Duration snapshotInterval, ProjectPermits periodicSnapshots, FormatLevel level) {}

@@ -4,11 +4,14 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.host.VolumeMount;
+import io.lazuli.host.disk.DiskUsage;
 import io.lazuli.host.volume.InstanceVolumes;
+import io.lazuli.kernel.DataDisk;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.volume.snapshot.TrackedDirectory;
 import io.lazuli.volume.snapshot.VolumeOwners;
+import io.lazuli.volume.store.VolumeCounting;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -56,6 +59,10 @@ final class LocalVolume {
     static List<Path> allIn(Path directory) throws IOException {
         return !Files.isDirectory(directory) ? List.of() : DurableFiles.list(directory).stream()
                 .filter(top -> Files.exists(new LocalVolume(top).data()) && !top.toString().endsWith(DELETED_SUFFIX)).toList();
+    }
+
+    Path top() {
+        return top;
     }
 
     Path data() {
@@ -155,14 +162,29 @@ final class LocalVolume {
         }
     }
 
-    TrackedDirectory tracked() throws IOException {
-        if (tracked == null) {
-            tracked = TrackedDirectory.open(data(), Files.createDirectories(top.resolve("state")), owners);
+    /** It is opened anew after its deployment has moved to another project. */
+    TrackedDirectory tracked(Volume volume) throws IOException {
+        String project = volume.owner().project();
+        if (tracked == null || !tracked.project().equals(project)) {
+            close();
+            tracked = TrackedDirectory.open(data(), Files.createDirectories(top.resolve("state")), owners, project);
         }
         if (level.hasReached(FormatLevel.ATTRIBUTES)) {
             tracked.keepAttributes();
         }
         return tracked;
+    }
+
+    /** What counts for the volume's size. */
+    long usedBytes(Volume volume, DiskUsage usage) throws IOException {
+        return VolumeCounting.usedBytes(volume, usage, DataDisk.of(top).totalBytes());
+    }
+
+    /** See {@link TrackedDirectory#giveWay}. */
+    void giveWay() throws IOException {
+        if (tracked != null) {
+            tracked.giveWay();
+        }
     }
 
     /** Frees the memory and the watches of its index. */

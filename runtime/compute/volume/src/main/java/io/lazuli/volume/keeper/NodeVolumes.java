@@ -13,6 +13,8 @@ import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.identity.LivingDeployments;
 import io.lazuli.service.periodic.Periodic;
+import io.lazuli.volume.snapshot.ProjectPermits;
+import io.lazuli.volume.store.VolumeCounting;
 import io.lazuli.volume.store.VolumePacks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,8 +23,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -33,6 +33,8 @@ public final class NodeVolumes implements Service {
     private static final Duration TICK = Duration.ofSeconds(5);
     private static final long SURVEY_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int MAX_PERIODIC_SNAPSHOTS = 4;
+    /** Up to so many, a project that has none under way need not wait for those of others. */
+    private static final int PERIODIC_SNAPSHOTS_CEILING = 16;
     private static final String WARNING = "unknown volumes";
 
     private long nextSurveyNanos;
@@ -58,8 +60,8 @@ public final class NodeVolumes implements Service {
         VolumeCatalog catalog = node.require(VolumeCatalog.class);
         VolumeKeepers keepers = node.own(new VolumeKeepers(new KeeperContext(node.place().id().value(),
                 node.place().directory().toAbsolutePath().resolve("volumes"), catalog, countedPacks(node),
-                spec -> isLiving(node, spec), node.clock(), UUID::randomUUID, interval,
-                new Semaphore(MAX_PERIODIC_SNAPSHOTS, true), node.formatLevel())));
+                spec -> isLiving(node, spec), node.clock(), VolumeCounting::newId, interval,
+                new ProjectPermits(MAX_PERIODIC_SNAPSHOTS, PERIODIC_SNAPSHOTS_CEILING), node.formatLevel())));
         node.own(catalog.subscribe(keepers::wake)::run);
         node.provide(InstanceVolumes.class, keepers);
         node.spawn(SnapshotEndpoint.create(keepers::storeChanges), SnapshotEndpoint.NAME);

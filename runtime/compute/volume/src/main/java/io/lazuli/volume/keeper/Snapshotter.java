@@ -4,9 +4,11 @@ import io.lazuli.fabric.volume.Snapshot;
 import io.lazuli.fabric.volume.Snapshot.Cause;
 import io.lazuli.fabric.volume.SnapshotRoot;
 import io.lazuli.fabric.volume.Volume;
+import io.lazuli.volume.snapshot.ProjectPermits;
 import io.lazuli.volume.snapshot.SnapshotDamagedException;
 import io.lazuli.volume.snapshot.TrackedDirectory;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -25,7 +27,7 @@ final class Snapshotter {
 
     /** Walks find the writes that raise no event. */
     private static final long WALK_INTERVAL_NANOS = TimeUnit.HOURS.toNanos(1);
-    private static final long MAX_TURN_WAIT_SECONDS = 3;
+    private static final Duration MAX_TURN_WAIT = Duration.ofSeconds(3);
 
     private final KeeperContext context;
     private final VolumeRecords records;
@@ -65,7 +67,7 @@ final class Snapshotter {
                 || (schedule.isCheckDue(nowNanos) && haveChanged(open, nowNanos, false))) {
             noteUnsaved();
             if (schedule.allowsPause(nowNanos)) {
-                takeInTurn();
+                takeInTurn(open.getFirst().owner().project());
             }
         }
     }
@@ -85,7 +87,7 @@ final class Snapshotter {
         noteUnsaved();
         // The cause of the last failure may be gone, so this attempt does not wait until another pause is allowed.
         failure = "";
-        return takeInTurn();
+        return takeInTurn(open.getFirst().owner().project());
     }
 
     /** The volumes that may differ from a sound snapshot. */
@@ -104,7 +106,7 @@ final class Snapshotter {
         boolean walk = mustWalk || nowNanos - walkedNanos >= WALK_INTERVAL_NANOS;
         boolean changed = false;
         for (Volume volume : open) {
-            TrackedDirectory tracked = records.local(volume).tracked();
+            TrackedDirectory tracked = records.local(volume).tracked(volume);
             if (walk) {
                 tracked.distrustEvents();
                 walkedNanos = nowNanos;
@@ -115,15 +117,16 @@ final class Snapshotter {
         return changed;
     }
 
-    private boolean takeInTurn() throws IOException, InterruptedException {
-        if (!context.periodicSnapshots().tryAcquire(MAX_TURN_WAIT_SECONDS, TimeUnit.SECONDS)) {
+    private boolean takeInTurn(String project) throws IOException, InterruptedException {
+        Optional<ProjectPermits.Permit> permit = context.periodicSnapshots().acquire(project, 1, MAX_TURN_WAIT);
+        if (permit.isEmpty()) {
             return false;
         }
         try {
             take(List.of(), UnaryOperator.identity());
             return true;
         } finally {
-            context.periodicSnapshots().release();
+            permit.get().close();
         }
     }
 
@@ -173,8 +176,13 @@ final class Snapshotter {
         noteUnsaved();
         unsettled = List.copyOf(before.values());
         Capture taken = capture(sources, stops != savedStops || unused.size() == before.size() ? Cause.STOP : Cause.PERIODIC);
+        Map<String, Long> usedBytes = new HashMap<>();
+        for (String id : sources.keySet()) {
+            Volume volume = before.get(id);
+            usedBytes.put(id, records.local(volume).usedBytes(volume, sources.get(id).directory().lastUsage()));
+        }
         commit(before, volume -> {
-            Volume saved = taken.addedTo(volume, before.get(volume.id()));
+            Volume saved = taken.addedTo(volume, before.get(volume.id()), usedBytes);
             return ids.contains(volume.id()) ? withoutTwin(then.apply(saved), volume.history().lastNumber()) : saved;
         });
         unsettled = List.of();
@@ -195,7 +203,7 @@ final class Snapshotter {
     }
 
     private TrackedDirectory.Source sourceOf(Volume volume, boolean afterStop) throws IOException {
-        TrackedDirectory tracked = records.local(volume).tracked();
+        TrackedDirectory tracked = records.local(volume).tracked(volume);
         if (afterStop) {
             tracked.distrustEvents();
         }
@@ -210,13 +218,13 @@ final class Snapshotter {
     /** @param atMillis when the capture began. All writes before are in it */
     private record Capture(Map<String, SnapshotRoot> roots, long atMillis, Cause cause, long pauseMillis) {
 
-        Volume addedTo(Volume volume, Volume before) {
+        Volume addedTo(Volume volume, Volume before, Map<String, Long> usedBytes) {
             SnapshotRoot root = roots.get(volume.id());
             if (root == null) {
                 return volume;
             }
             Volume saved = volume.withUsage(new Volume.Usage(
-                    root.lengthBytes(), 0, cause == Cause.STOP ? volume.usage().pauseMillis() : pauseMillis, ""));
+                    usedBytes.get(volume.id()), 0, cause == Cause.STOP ? volume.usage().pauseMillis() : pauseMillis, ""));
             if (baseOf(before).isEmpty()) {
                 saved = saved.withHistory(saved.history().withDamage(""));
             }

@@ -50,10 +50,12 @@ final class VolumeFetcher {
         Optional<SnapshotRoot> root = fetch(volume);
         long sequence = records.update(volume, UnaryOperator.identity()).history().sequence();
         Marker marker = new Marker(volume.fullName(), context.ids().get().toString(), sequence, Marker.State.UNSEEDED, "");
-        records.local(volume).mark(root.map(marker::clean).orElse(marker));
+        LocalVolume local = records.local(volume);
+        long usedBytes = root.isEmpty() ? 0 : local.usedBytes(volume, local.tracked(volume).lastUsage());
+        local.mark(root.map(marker::clean).orElse(marker));
         records.update(volume, now -> now.home().isHeld() || now.history().sequence() != sequence
                 || !VolumeRecords.rootOf(now).equals(root) ? now : now.withHome(now.home().claimedBy(node, marker.token()))
-                        .withUsage(new Volume.Usage(root.map(SnapshotRoot::lengthBytes).orElse(0L), 0, 0, "")));
+                        .withUsage(new Volume.Usage(usedBytes, 0, 0, "")));
     }
 
     /** Follows the snapshots of a volume that moves here, and lets its holder release it. */
@@ -84,7 +86,7 @@ final class VolumeFetcher {
         local.mark(Marker.spare(volume));
         try {
             if (root.isPresent()) {
-                local.tracked().restore(context.packs().of(volume.id()), root.get());
+                local.tracked(volume).restore(context.packs().of(volume.id()), root.get());
             }
             return root;
         } catch (SnapshotDamagedException e) {
@@ -113,7 +115,8 @@ final class VolumeFetcher {
             records.update(volume, now -> now.withHistory(now.history().withUpload(tag, context.clock().epochMillis())));
             try {
                 local.close();
-                var source = new TrackedDirectory.Source(local.tracked(), context.packs().of(volume.id(), tag), Optional.empty());
+                var source =
+                        new TrackedDirectory.Source(local.tracked(volume), context.packs().of(volume.id(), tag), Optional.empty());
                 SnapshotRoot root = TrackedDirectory.capture(List.of(source), users).getFirst();
                 Snapshot kept = Snapshot.of(context.clock().epochMillis(), Cause.STRANDED, root, requestId, "left on " + node);
                 records.update(volume, now -> {

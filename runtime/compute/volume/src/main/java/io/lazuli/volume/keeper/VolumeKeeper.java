@@ -7,9 +7,9 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.RoleKind;
 import io.lazuli.volume.keeper.SnapshotEndpoint.Reply;
-import io.lazuli.volume.snapshot.Limits;
 import io.lazuli.volume.snapshot.SnapshotDamagedException;
 import io.lazuli.volume.snapshot.SnapshotReader;
+import io.lazuli.volume.snapshot.TrackedDirectory;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -57,7 +57,7 @@ final class VolumeKeeper {
     private final long startedNanos;
     /** By {@link #measureKey}. */
     private final Map<String, Long> measuredBytes = new HashMap<>();
-    /** The limit that a directory passes, by its token. */
+    /** The limit that a directory passes, by its token; empty if it passes none. */
     private final Map<String, String> passedLimits = new HashMap<>();
     /** Why programs are kept from a volume, by its id. */
     private final Map<String, String> releasing = new HashMap<>();
@@ -92,6 +92,7 @@ final class VolumeKeeper {
             attempt(UPDATE, this::update);
             attempt("the snapshot that was asked for", this::takeOrdered);
         }
+        attempt("making room for other volumes", this::giveWay);
         attempt("measuring", this::measure);
         if (known) {
             attempt("a snapshot", snapshotter::takeIfDue);
@@ -255,7 +256,8 @@ final class VolumeKeeper {
     private void verify(Volume volume) throws IOException {
         try {
             if (volume.newest().isPresent() && volume.history().damage().isEmpty()) {
-                new SnapshotReader(context.packs().of(volume.id()), volume.newest().get().root()).verifyInTurn();
+                new SnapshotReader(context.packs().of(volume.id()), volume.newest().get().root())
+                        .verifyInTurn(volume.owner().project());
             }
         } catch (SnapshotDamagedException e) {
             records.noteDamage(volume, e);
@@ -327,9 +329,6 @@ final class VolumeKeeper {
         for (Volume volume : records.all()) {
             try {
                 measure(volume);
-                passedLimits.remove(volume.home().token());
-            } catch (Limits.ExceededException e) {
-                passedLimits.put(volume.home().token(), e.getMessage());
             } catch (IOException e) {
                 failure = Optional.of(e);
             }
@@ -343,9 +342,21 @@ final class VolumeKeeper {
         LocalVolume local = records.local(volume);
         DirectoryStatus.Kind kind = records.status(volume).kind();
         if (kind == DirectoryStatus.Kind.OWN && local.state() == Marker.State.DIRTY) {
-            measuredBytes.put(measureKey(volume), local.tracked().measureBytes());
-        } else if (kind == DirectoryStatus.Kind.LOST || !(isWanted(volume) || movesHere(volume))) {
+            TrackedDirectory.Measurement found = local.tracked(volume).measure();
+            measuredBytes.put(measureKey(volume), local.usedBytes(volume, found.usage()));
+            passedLimits.put(volume.home().token(), found.passedLimit());
+            return;
+        }
+        passedLimits.remove(volume.home().token());
+        if (kind == DirectoryStatus.Kind.LOST || !(isWanted(volume) || movesHere(volume))) {
             local.close();
+        }
+    }
+
+    /** Also for the volumes that are not measured, such as those of a stopped instance. */
+    private void giveWay() throws IOException {
+        for (Volume volume : records.all()) {
+            records.local(volume).giveWay();
         }
     }
 

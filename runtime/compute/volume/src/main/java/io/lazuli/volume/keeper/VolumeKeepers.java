@@ -21,7 +21,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -113,9 +112,10 @@ final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
     }
 
     @Override
-    public synchronized Map<InstanceKey, Long> usedBytes() {
-        return runners.values().stream().flatMap(runner -> runner.users().views().stream()).filter(VolumeView::isOwn)
-                .collect(Collectors.toMap(view -> view.volume().instance(), VolumeView::usedBytes, Long::sum));
+    public synchronized Map<Path, InstanceKey> directories() {
+        Map<Path, InstanceKey> directories = new HashMap<>();
+        runners.forEach((key, runner) -> runner.users().views().forEach(view -> directories.put(view.local().top(), key)));
+        return directories;
     }
 
     @Override

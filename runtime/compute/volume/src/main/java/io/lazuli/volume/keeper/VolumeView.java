@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * One volume as the programs of a node find it. It decides whether they may run, without I/O.
  *
- * @param passedLimit the limit that keeps it from being measured and stored; empty if none does
+ * @param passedLimit the limit that keeps it from being stored; empty if none does
  * @param releasing why the node is about to release it; empty if it is not
  */
 record VolumeView(Volume volume, LocalVolume local, DirectoryStatus status, long usedBytes, String passedLimit,

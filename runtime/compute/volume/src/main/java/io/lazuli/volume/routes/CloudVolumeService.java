@@ -17,6 +17,7 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.service.Hooks;
+import io.lazuli.volume.store.VolumeCounting;
 import io.lazuli.volume.store.VolumePacks;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -162,7 +162,8 @@ record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricServ
 
     private Found create(Found declared) {
         Volume model = declared.volume();
-        Volume fresh = Volume.create(UUID.randomUUID(), model.instance(), model.mount(), model.owner(), model.createdAtMillis());
+        Volume fresh =
+                Volume.create(VolumeCounting.newId(), model.instance(), model.mount(), model.owner(), model.createdAtMillis());
         Predicate<Volume> same = one -> !one.isDeleted() && one.fullName().equals(fresh.fullName());
         List<Volume> stored = catalog.update(fresh.instance(),
                 all -> all.stream().anyMatch(same) ? all : Stream.concat(all.stream(), Stream.of(fresh)).toList());

@@ -81,7 +81,7 @@ final class SnapshotFiles {
         Optional<SnapshotRoot> base = upload.replace() ? Optional.empty() : volume.newest().map(Snapshot::root);
         return within(uploads, volume, () -> {
             SnapshotRoot root = TarImport.store(packs.of(volume.id(), tag), base, normalize(upload.path()), tar, maxBytes,
-                    hasOwners(volume), level, spoolDirectory);
+                    hasOwners(volume), level, spoolDirectory, volume.owner().project());
             // A client may still break off, as when the checksum of gzip is wrong.
             if (tar.readNBytes(MAX_PADDING_BYTES).length == MAX_PADDING_BYTES) {
                 throw ApiException.invalid("the upload goes on after the end of its tar");

@@ -23,9 +23,11 @@ final class Capture implements AutoCloseable {
 
     private final List<DirectoryCapture> directories;
     private final VolumeWriter writers;
+    private final String project;
     private int brokenPauses;
 
-    Capture(List<DirectoryCapture> directories, VolumeWriter writers) {
+    Capture(List<DirectoryCapture> directories, VolumeWriter writers, String project) {
+        this.project = project;
         this.directories = directories;
         this.writers = writers;
     }
@@ -44,7 +46,7 @@ final class Capture implements AutoCloseable {
             }
             estimatedBytes = Math.min(estimatedBytes + directory.estimateBytes(), Limits.MAX_LENGTH_BYTES);
         }
-        try (TransferLane.Permit unused = TransferLane.forCapture(estimatedBytes, directories.size())) {
+        try (ProjectPermits.Permit unused = TransferLane.forCapture(project, estimatedBytes, directories.size())) {
             return readAndStore();
         }
     }

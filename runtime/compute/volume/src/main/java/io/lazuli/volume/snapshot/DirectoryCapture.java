@@ -57,7 +57,7 @@ final class DirectoryCapture implements AutoCloseable {
     /** About how much the capture will read. It comes between the scan and {@link #bind}. */
     long estimateBytes() throws IOException {
         index.loadStamps();
-        long contentBytes = baseRoot.isEmpty() ? tree.lengthBytes() : LiveTree.sumLengths(tree.unreadFiles());
+        long contentBytes = baseRoot.isEmpty() ? tree.usage().lengthBytes() : LiveTree.sumLengths(tree.unreadFiles());
         return TransferLane.bytesOf(contentBytes, tree.entries());
     }
 

@@ -33,13 +33,13 @@ final class Index implements AutoCloseable {
     private boolean hasLoadedStamps;
     private long unsavedBytes;
 
-    Index(Path data, Path state, VolumeOwners owners, Tuning tuning) throws IOException {
+    Index(Path data, Path state, VolumeOwners owners, String project, Tuning tuning) throws IOException {
         this.data = data;
         this.state = state;
         this.tuning = tuning;
         local = new LocalPacks(state.resolve("packs"));
         stamps = new StampFile(state.resolve("stamps"));
-        tree = new LiveTree(data, state, owners);
+        tree = new LiveTree(data, state, owners, project);
         distrustEvents();
     }
 
@@ -49,14 +49,14 @@ final class Index implements AutoCloseable {
 
     void distrustEvents() {
         if (tuning.usesEvents()) {
-            tree.watches.start();
+            tree.startWatches();
         }
         tree.needsWalk = true;
     }
 
     /** Frees the heap that a tree has taken before it passed a limit. */
     void forgetTree() throws IOException {
-        LiveTree empty = new LiveTree(data, state, tree.owners);
+        LiveTree empty = new LiveTree(data, state, tree.owners, tree.project);
         if (tree.keepsAttributes()) {
             empty.keepAttributes();
         }

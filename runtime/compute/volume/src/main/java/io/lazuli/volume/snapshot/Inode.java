@@ -53,6 +53,8 @@ sealed class Inode permits Directory {
     Owner owner = Owner.NODE;
     long mtimeNanos;
     long lengthBytes;
+    /** What it counts for on the disk. Only a scan sets it. */
+    long diskBytes;
     /** Of a file. Unless it is trusted, it is only what the next reading compares with. */
     Chunk content;
     AttributeSpool.Ref attributes = AttributeSpool.Ref.NONE;

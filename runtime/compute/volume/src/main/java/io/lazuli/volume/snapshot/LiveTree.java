@@ -1,5 +1,6 @@
 package io.lazuli.volume.snapshot;
 
+import io.lazuli.host.disk.DiskUsage;
 import io.lazuli.volume.snapshot.linux.Descriptor;
 import io.lazuli.volume.snapshot.linux.FileSystemKind;
 import io.lazuli.volume.snapshot.linux.Modes;
@@ -24,7 +25,9 @@ final class LiveTree implements AutoCloseable {
 
     final byte[] path;
     final VolumeOwners owners;
+    final String project;
     final FileSystemKind kind;
+    final boolean isOnXfs;
     final Directory top = new Directory(Modes.DIRECTORY);
     final InodeTable inodes = new InodeTable();
     final Watches watches;
@@ -40,22 +43,26 @@ final class LiveTree implements AutoCloseable {
     /** Only in a pause are all processes known. */
     Set<Long> heldInPause = Set.of();
 
-    private final HeapShare heap = new HeapShare();
+    private final HeapShare heap;
     private final Deque<Inode> unlinked = new ArrayDeque<>();
     private final Set<Inode> awaitingWrites = new HashSet<>();
-    private long measuredBytes = -1;
+    /** Null if it must be summed up again. */
+    private DiskUsage usage;
     private boolean keepsAttributes;
     /** Whether the ids in the ACLs were translated with the ranges of images. */
     private boolean hadImageIds;
 
-    LiveTree(Path data, Path state, VolumeOwners owners) throws IOException {
+    LiveTree(Path data, Path state, VolumeOwners owners, String project) throws IOException {
         this.owners = owners;
+        this.project = project;
+        heap = new HeapShare(project);
         spool = new AttributeSpool(state);
         path = Descriptor.nameOf(data);
         try (Descriptor directory = Descriptor.PATHS.openPath(path)) {
             kind = directory.fileSystemKind();
+            isOnXfs = directory.isOnXfs();
         }
-        watches = new Watches(data, kind);
+        watches = new Watches(data, kind, project);
     }
 
     void checkHeap() throws IOException {
@@ -67,11 +74,19 @@ final class LiveTree implements AutoCloseable {
     }
 
     /** A file with several names counts once. */
-    long lengthBytes() {
-        if (measuredBytes < 0) {
-            measuredBytes = sumLengths(inodes.select(Inode::isFile));
+    DiskUsage usage() {
+        if (usage == null) {
+            usage = inodes.select(any -> true).stream().map(inode -> new DiskUsage(inode.lengthBytes, inode.diskBytes))
+                    .reduce(DiskUsage.ofTop(top.diskBytes), DiskUsage::plus);
         }
-        return measuredBytes;
+        return usage;
+    }
+
+    /** Asks for events unless it has them. A walk must follow. */
+    void startWatches() {
+        if (!watches.isActive()) {
+            watches.start(inodes.select(Directory.class::isInstance).size() + 1);
+        }
     }
 
     static long sumLengths(List<Inode> files) {
@@ -228,9 +243,15 @@ final class LiveTree implements AutoCloseable {
 
     void update(Inode inode, Stat stat) {
         long lengthBytes = inode.isFile() ? stat.lengthBytes() : 0;
+        long diskBytes = DiskUsage.entryBytes(stat.lengthBytes(), stat.allocatedBytes(), isOnXfs);
+        if (inode.diskBytes != diskBytes) {
+            // No snapshot has the blocks, so this alone is no change.
+            inode.diskBytes = diskBytes;
+            usage = null;
+        }
         Owner owner = owners.ownerOf(stat);
         if (inode.lengthBytes != lengthBytes) {
-            measuredBytes = -1;
+            usage = null;
         } else if (inode.ctimeNanos == stat.ctimeNanos() && inode.mtimeNanos == stat.mtimeNanos() && inode.mode == stat.mode()
                 && inode.owner.equals(owner)) {
             return;
@@ -268,7 +289,7 @@ final class LiveTree implements AutoCloseable {
                 continue;
             }
             inodes.remove(inode);
-            measuredBytes = -1;
+            usage = null;
             if (inode instanceof Directory directory) {
                 watches.remove(directory);
                 postponed.remove(directory);

@@ -22,6 +22,10 @@ import java.util.stream.Collectors;
 /** Changes a directory into a snapshot: first the names, then the blocks by pack, and last the metadata. */
 final class Restore {
 
+    /** A file may take so much beyond its length, and a part of its length for the file system's own records. */
+    private static final long MAX_SPARE_BYTES = 64 << 10;
+    private static final int SPARE_PARTS = 100;
+
     /** @param kept the inode that was there and stays; null if it is new */
     private record LinkGroup(Cursor.Place first, Inode kept) {}
 
@@ -70,7 +74,8 @@ final class Restore {
                 .map(Pack::name).collect(Collectors.toSet());
         long missingBytes = manifest.packs().values().stream().filter(pack -> !present.contains(pack.name()))
                 .mapToLong(Pack::liveBytes).sum();
-        try (TransferLane.Permit unused = TransferLane.forRestore(TransferLane.bytesOf(missingBytes, root.entries()))) {
+        try (ProjectPermits.Permit unused =
+                TransferLane.forRestore(index.tree.project, TransferLane.bytesOf(missingBytes, root.entries()))) {
             run(index, store, root, manifest);
         } catch (Limits.ExceededException | Limits.CrowdedException e) {
             index.forgetTree();
@@ -84,7 +89,7 @@ final class Restore {
         // Damage in a part that this snapshot does not need must not stop it. Each chunk is checked when it is read.
         index.local.fetchTrees(store, manifest);
         LiveTree tree = scanOrEmpty(index);
-        try (Cursor cursor = new Cursor(tree.owners.paths()); HeapShare heap = new HeapShare();
+        try (Cursor cursor = new Cursor(tree.owners.paths()); HeapShare heap = new HeapShare(tree.project);
                 AttributeSpool spool = new AttributeSpool(index.state)) {
             new Restore(new PageCache(manifest.packs(), index.local), known, new BlockFetcher(store, manifest), tree, cursor,
                     heap, spool).apply(manifest.top());
@@ -208,6 +213,10 @@ final class Restore {
     /** An inode with another name is never changed, because that name may lie outside the volume. */
     private boolean canKeep(Descriptor parent, StoredEntry entry, Inode present) throws IOException {
         if (present.type() != entry.type() || !Arrays.equals(present.target, entry.target())) {
+            return false;
+        }
+        if (present.isFile() && present.diskBytes - present.lengthBytes > MAX_SPARE_BYTES + present.lengthBytes / SPARE_PARTS) {
+            // The snapshot does not have the space that fallocate has reserved, and a restore is a way to free it.
             return false;
         }
         if (present.attributes.isMissing() && !DiskAttributes.canReplace(parent, entry.name())) {

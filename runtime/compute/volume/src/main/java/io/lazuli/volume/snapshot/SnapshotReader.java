@@ -58,7 +58,7 @@ public final class SnapshotReader {
         StoredEntry file = resolve(path).filter(entry -> entry.type() == Modes.FILE)
                 .orElseThrow(() -> new NoSuchFileException(path, null, "the snapshot has no such file"));
         ContentStream stream = new ContentStream(source, new BlockFetcher(packs, manifest), out);
-        try (TransferLane.Permit unused = TransferLane.forClient(file.lengthBytes())) {
+        try (ProjectPermits.Permit unused = TransferLane.forClient(file.lengthBytes())) {
             stream.writeFile(file);
             stream.flush();
         }
@@ -68,7 +68,7 @@ public final class SnapshotReader {
     @SuppressWarnings("try")
     public void writeTar(String path, OutputStream out) throws IOException {
         StoredEntry top = resolve(path).orElseThrow(() -> new NoSuchFileException(path, null, "the snapshot has no such entry"));
-        try (TransferLane.Permit unused = TransferLane.forClient(TransferLane.bytesOf(root.lengthBytes(), root.entries()))) {
+        try (ProjectPermits.Permit unused = TransferLane.forClient(TransferLane.bytesOf(root.lengthBytes(), root.entries()))) {
             new TarExport(source, new ContentStream(source, new BlockFetcher(packs, manifest), out)).write(top);
         }
     }
@@ -92,8 +92,9 @@ public final class SnapshotReader {
 
     /** As {@link #verify}, for callers of which many may run at once. It takes turns with the node's restores. */
     @SuppressWarnings("try")
-    public void verifyInTurn() throws IOException {
-        try (TransferLane.Permit unused = TransferLane.forRestore(TransferLane.bytesOf(root.lengthBytes(), root.entries()))) {
+    public void verifyInTurn(String project) throws IOException {
+        try (ProjectPermits.Permit unused =
+                TransferLane.forRestore(project, TransferLane.bytesOf(root.lengthBytes(), root.entries()))) {
             verify();
         }
     }

@@ -62,15 +62,16 @@ public final class TarImport {
      *     replaces, or of its directory
      * @param level of the cloud. Below {@link FormatLevel#ATTRIBUTES} an archive with attributes or ACLs is refused
      * @param spoolDirectory its disk holds the attributes and ACLs meanwhile, up to 2 GiB
+     * @param project whose share of the heap holds the entries meanwhile
      * @throws IllegalArgumentException with a line for people, if the stream is no whole tar, leads outside, or passes a limit
      */
     @SuppressWarnings("try")
     public static SnapshotRoot store(PackStore packs, Optional<SnapshotRoot> base, String path, InputStream tar, long maxBytes,
-            boolean keepsOwners, FormatLevel level, Path spoolDirectory) throws IOException {
+            boolean keepsOwners, FormatLevel level, Path spoolDirectory, String project) throws IOException {
         Optional<Manifest> manifest = base.isPresent() ? Optional.of(Manifest.read(packs, base.get())) : Optional.empty();
-        try (TransferLane.Permit unused = TransferLane.forClient(maxBytes);
+        try (ProjectPermits.Permit unused = TransferLane.forClient(maxBytes);
                 PackWriter writer = new PackWriter(packs, manifest, Optional.empty(), Tuning.DEFAULT);
-                HeapShare heap = new HeapShare();
+                HeapShare heap = new HeapShare(project);
                 AttributeSpool spool = new AttributeSpool(spoolDirectory)) {
             TarImport tree = new TarImport(writer, heap, spool, path, tar, maxBytes, keepsOwners, level);
             Map<Chunk, Chunk> listings = new HashMap<>();

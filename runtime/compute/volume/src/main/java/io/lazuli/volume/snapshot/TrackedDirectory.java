@@ -1,6 +1,8 @@
 package io.lazuli.volume.snapshot;
 
 import io.lazuli.fabric.volume.SnapshotRoot;
+import io.lazuli.host.disk.DiskUsage;
+import io.lazuli.host.disk.DiskWalk;
 import io.lazuli.host.volume.VolumeWriter;
 import io.lazuli.volume.snapshot.linux.Descriptor;
 import io.lazuli.volume.snapshot.linux.FileClock;
@@ -29,23 +31,41 @@ public final class TrackedDirectory implements AutoCloseable {
     /** @param base the snapshot whose packs may be used again; empty to store everything. The index may be of another one */
     public record Source(TrackedDirectory directory, PackStore packs, Optional<SnapshotRoot> base) {}
 
+    /** @param passedLimit the limit of its own that keeps the volume from being stored; empty if it passes none */
+    public record Measurement(DiskUsage usage, String passedLimit) {}
+
+    private final Path data;
     private final Index index;
     private long nextWalkAtNanos = System.nanoTime();
     private Optional<IOException> passedLimit = Optional.empty();
+    /** The result of a walk without a tree. It is as old as {@link #passedLimit}. */
+    private Optional<DiskUsage> walked = Optional.empty();
 
-    private TrackedDirectory(Index index) {
+    private TrackedDirectory(Path data, Index index) {
+        this.data = data;
         this.index = index;
     }
 
-    /** @param state has the index and the spool. Both directories exist */
-    public static TrackedDirectory open(Path data, Path state, VolumeOwners owners) throws IOException {
-        return open(data, state, owners, Tuning.DEFAULT);
+    /**
+     * Opens a directory without reading it.
+     *
+     * @param state has the index and the spool. Both directories exist
+     * @param project whose shares of the node's heap, watches and transfers it uses
+     */
+    public static TrackedDirectory open(Path data, Path state, VolumeOwners owners, String project) throws IOException {
+        return open(data, state, owners, project, Tuning.DEFAULT);
     }
 
-    static TrackedDirectory open(Path data, Path state, VolumeOwners owners, Tuning tuning) throws IOException {
+    static TrackedDirectory open(Path data, Path state, VolumeOwners owners, String project, Tuning tuning)
+            throws IOException {
         Libc.load();
         owners.check();
-        return new TrackedDirectory(new Index(data.toAbsolutePath(), state, owners, tuning));
+        return new TrackedDirectory(data.toAbsolutePath(), new Index(data.toAbsolutePath(), state, owners, project, tuning));
+    }
+
+    /** The project that it was opened for. */
+    public String project() {
+        return index.tree.project;
     }
 
     /**
@@ -79,7 +99,8 @@ public final class TrackedDirectory implements AutoCloseable {
     public static List<SnapshotRoot> capture(List<Source> sources, VolumeWriter writers) throws IOException {
         sources.forEach(source -> source.directory.index.tree.hasChanged = true);
         try (Capture capture = new Capture(sources.stream()
-                .map(source -> new DirectoryCapture(source.directory.index, source.packs, source.base)).toList(), writers)) {
+                .map(source -> new DirectoryCapture(source.directory.index, source.packs, source.base)).toList(), writers,
+                sources.getFirst().directory.project())) {
             List<SnapshotRoot> roots = capture.run();
             sources.forEach(source -> source.directory.markUnchanged());
             return roots;
@@ -114,20 +135,55 @@ public final class TrackedDirectory implements AutoCloseable {
     }
 
     /**
-     * The sum of the files' lengths now. It is as cheap, and takes the kernel's waiting events. If those are not enough, the sum
-     * of a large tree lags by up to 40 s for each 100,000 entries.
+     * The space that it takes now. It is as cheap, and takes the kernel's waiting events. If those are not enough, the result for
+     * a large tree lags by up to 40 s for each 100,000 entries. A tree that passes a limit or has lost its heap is walked so often.
+     */
+    public Measurement measure() throws IOException {
+        try {
+            measureBytes();
+            return new Measurement(lastUsage(), "");
+        } catch (Limits.ExceededException | Limits.CrowdedException e) {
+            if (walked.isEmpty()) {
+                LOG.debug("{} is measured without its tree", data, e);
+                walked = Optional.of(DiskWalk.measure(List.of(data), index.tree.isOnXfs).getOrDefault(data, DiskUsage.NONE));
+            }
+            return new Measurement(walked.get(), e instanceof Limits.ExceededException ? e.getMessage() : "");
+        }
+    }
+
+    /** What the capture or the restore that has just succeeded has found. It reads nothing. */
+    public DiskUsage lastUsage() {
+        return index.tree.usage();
+    }
+
+    /** Gives back the heap and the watches that it has beyond its project's share. Its owner calls this regularly. */
+    public void giveWay() throws IOException {
+        index.tree.watches.giveWay();
+        try {
+            index.tree.checkHeap();
+        } catch (Limits.ExceededException | Limits.CrowdedException e) {
+            LOG.debug("{} gives back its heap", data, e);
+            index.forgetTree();
+        }
+    }
+
+    /**
+     * Brings the tree up to date for {@link #measure}, and returns the sum of the files' lengths.
      *
      * @throws Limits.ExceededException if the volume passes a limit of its own. Those of attributes fail only a capture
      */
-    public long measureBytes() throws IOException {
+    long measureBytes() throws IOException {
         boolean isWalkDue = System.nanoTime() - nextWalkAtNanos >= 0;
         if (passedLimit.isPresent() && !isWalkDue) {
             throw passedLimit.get();
         }
         passedLimit = Optional.empty();
+        walked = Optional.empty();
         boolean isFresh = index.tree.entries() == 0;
         index.tree.takeEvents();
         if (index.tree.needsWalk && (isWalkDue || index.isCheapToWalk())) {
+            // Its project may have a share of the watches again.
+            index.distrustEvents();
             index.tree.suspectAll();
             postponeWalks(index.tree.entries());
         }
@@ -144,7 +200,7 @@ public final class TrackedDirectory implements AutoCloseable {
             index.forgetTree();
             throw e;
         }
-        return index.tree.lengthBytes();
+        return lastUsage().lengthBytes();
     }
 
     /** Makes the next call walk the whole tree, and so find what raises no event. */

@@ -1,14 +1,13 @@
 package io.lazuli.volume.snapshot;
 
+import io.lazuli.volume.snapshot.ProjectPermits.Permit;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Bounds the heap of a node's transfers. Four lanes share a quarter of it, so a transfer waits only for its own kind. A transfer
- * takes one permit, outside any pause, and waits for no other while it has that.
+ * takes one permit, outside any pause, and waits for no other while it has that. Projects take turns.
  */
 final class TransferLane {
 
@@ -23,24 +22,20 @@ final class TransferLane {
     private static final Duration MAX_KEEPER_WAIT = Duration.ofMinutes(10);
     private static final Duration MAX_CLIENT_WAIT = Duration.ofSeconds(20);
 
-    private static final TransferLane SHORT = new TransferLane(LANE_MIB, MAX_KEEPER_WAIT);
-    private static final TransferLane LONG_CAPTURES = new TransferLane(LANE_MIB, MAX_KEEPER_WAIT);
-    private static final TransferLane LONG_RESTORES = new TransferLane(LANE_MIB, MAX_KEEPER_WAIT);
-    private static final TransferLane CLIENTS = new TransferLane(LANE_MIB, MAX_CLIENT_WAIT);
+    /** Clients wait in one queue. {@code TransferPlaces} limits each project's part of it. */
+    private static final String ANY_PROJECT = "";
 
-    interface Permit extends AutoCloseable {
+    /** Most snapshots take this lane, so it has room for one more transfer of a project that has none in it. */
+    private static final TransferLane SHORT = new TransferLane(LANE_MIB, Math.min(LANE_MIB, MAX_TRANSFER_MIB), MAX_KEEPER_WAIT);
+    private static final TransferLane LONG_CAPTURES = new TransferLane(LANE_MIB, 0, MAX_KEEPER_WAIT);
+    private static final TransferLane LONG_RESTORES = new TransferLane(LANE_MIB, 0, MAX_KEEPER_WAIT);
+    private static final TransferLane CLIENTS = new TransferLane(LANE_MIB, 0, MAX_CLIENT_WAIT);
 
-        @Override
-        void close();
-    }
-
-    private final int capacityMib;
-    private final Semaphore freeMib;
+    private final ProjectPermits permits;
     private final Duration maxWait;
 
-    TransferLane(int capacityMib, Duration maxWait) {
-        this.capacityMib = capacityMib;
-        this.freeMib = new Semaphore(capacityMib, true);
+    TransferLane(int capacityMib, int overdraftMib, Duration maxWait) {
+        this.permits = new ProjectPermits(capacityMib, capacityMib + overdraftMib);
         this.maxWait = maxWait;
     }
 
@@ -48,17 +43,17 @@ final class TransferLane {
         return contentBytes + entries * ENTRY_BYTES;
     }
 
-    static Permit forCapture(long bytes, int directories) throws IOException {
-        return (bytes <= MAX_SHORT_BYTES ? SHORT : LONG_CAPTURES).take(heapMibOf(bytes) * directories);
+    static Permit forCapture(String project, long bytes, int directories) throws IOException {
+        return (bytes <= MAX_SHORT_BYTES ? SHORT : LONG_CAPTURES).take(project, heapMibOf(bytes) * directories);
     }
 
-    static Permit forRestore(long bytes) throws IOException {
-        return (bytes <= MAX_SHORT_BYTES ? SHORT : LONG_RESTORES).take(heapMibOf(bytes));
+    static Permit forRestore(String project, long bytes) throws IOException {
+        return (bytes <= MAX_SHORT_BYTES ? SHORT : LONG_RESTORES).take(project, heapMibOf(bytes));
     }
 
     /** Two always fit, so that a download can feed an upload. */
     static Permit forClient(long bytes) throws IOException {
-        return CLIENTS.take(Math.min(heapMibOf(bytes), LANE_MIB / 2));
+        return CLIENTS.take(ANY_PROJECT, Math.min(heapMibOf(bytes), LANE_MIB / 2));
     }
 
     private static int heapMibOf(long bytes) {
@@ -66,13 +61,10 @@ final class TransferLane {
     }
 
     /** A transfer that needs more than the lane has runs alone in it. */
-    Permit take(int heapMib) throws IOException {
-        int takenMib = Math.min(heapMib, capacityMib);
+    Permit take(String project, int heapMib) throws IOException {
         try {
-            if (!freeMib.tryAcquire(takenMib, maxWait.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new IOException("this node has too many transfers of volumes for its heap");
-            }
-            return () -> freeMib.release(takenMib);
+            return permits.acquire(project, heapMib, maxWait)
+                    .orElseThrow(() -> new IOException("this node has too many transfers of volumes for its heap"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the work on a snapshot was interrupted");

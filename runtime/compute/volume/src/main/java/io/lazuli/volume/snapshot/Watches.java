@@ -15,23 +15,56 @@ import org.slf4j.LoggerFactory;
 final class Watches implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Watches.class);
+    private static final FairPool INSTANCES = new FairPool(Inotify.MAX_INSTANCES);
+    private static final FairPool WATCHES = new FairPool(Inotify.maxWatches());
+    /** A growing tree asks for its share again after so many new watches. */
+    private static final int WATCHES_PER_REQUEST = 256;
+    private static final String NO_INSTANCE = "no inotify instance is left for its project";
+    private static final String NO_WATCH = "no watch is left for its project; raise fs.inotify.max_user_watches";
 
     private final Path data;
     private final FileSystemKind kind;
     private final Map<Integer, Directory> directories = new HashMap<>();
+    private final FairPool.Claim instanceClaim;
+    private final FairPool.Claim watchClaim;
     private Inotify inotify;
+    private int requestedWatches;
     private boolean hasWarned;
 
-    Watches(Path data, FileSystemKind kind) {
+    Watches(Path data, FileSystemKind kind, String project) {
         this.data = data;
         this.kind = kind;
+        instanceClaim = INSTANCES.claim(project);
+        watchClaim = WATCHES.claim(project);
     }
 
-    /** A walk must follow. */
-    void start() {
-        if (inotify == null) {
-            Inotify.open().ifPresentOrElse(opened -> inotify = opened, () -> giveUp("no inotify instance is left"));
+    /** A walk must follow. If another tree must give its instance back first, a later call gets that. */
+    void start(int knownDirectories) {
+        if (inotify == null && keepShare(knownDirectories)) {
+            Inotify.open().ifPresentOrElse(opened -> inotify = opened, () -> giveUp(NO_INSTANCE));
         }
+    }
+
+    /** Ends the events if its instance or its watches are beyond its project's share. */
+    void giveWay() {
+        if (inotify != null) {
+            keepShare(directories.size());
+        }
+    }
+
+    /** Gives up unless both are granted. The claims stay then, so that others make room when it is this tree's turn. */
+    private boolean keepShare(int watches) {
+        requestedWatches = watches;
+        if (!watchClaim.request(watches)) {
+            instanceClaim.close();
+            giveUp(NO_WATCH);
+            return false;
+        }
+        if (!instanceClaim.request(1)) {
+            giveUp(NO_INSTANCE);
+            return false;
+        }
+        return true;
     }
 
     boolean isActive() {
@@ -52,13 +85,16 @@ final class Watches implements AutoCloseable {
                 directories.put(watch, directory);
                 directory.watch = watch;
                 directory.needsListing = true;
+                if (directories.size() >= requestedWatches + WATCHES_PER_REQUEST) {
+                    giveWay();
+                }
             }
         } catch (SystemCallException e) {
             if (e.isDenied() || e.isGone()) {
                 throw e;
             }
             directory.needsListing = true;
-            giveUp("no watch is left; raise fs.inotify.max_user_watches");
+            giveUp(NO_WATCH);
         }
     }
 
@@ -98,11 +134,17 @@ final class Watches implements AutoCloseable {
             LOG.warn("Changes in {} are found by walks, which make pauses longer: {}", data, reason);
         }
         hasWarned = true;
-        close();
+        stop();
     }
 
     @Override
     public void close() {
+        stop();
+        instanceClaim.close();
+        watchClaim.close();
+    }
+
+    private void stop() {
         if (inotify != null) {
             inotify.close();
             inotify = null;

@@ -34,7 +34,7 @@ record VolumeHealth(Volume volume, Set<String> members, long nowMillis) {
 
     void sample(Samples samples) {
         String[] labels = {"deployment", volume.instance().deployment(), "volume", volume.fullName()};
-        samples.gauge("lazuli.volume.used.bytes", "The lengths of a volume's files", volume.usage().usedBytes(), labels);
+        samples.gauge("lazuli.volume.used.bytes", "What counts for a volume's size", volume.usage().usedBytes(), labels);
         samples.gauge("lazuli.volume.size.bytes", "The limit of a volume", volume.mount().sizeBytes(), labels);
         samples.gauge("lazuli.volume.stored.bytes", "Of all snapshots of a volume", volume.history().storedBytes(), labels);
         samples.gauge("lazuli.volume.unsaved.seconds", "How long changes have waited for a late snapshot",

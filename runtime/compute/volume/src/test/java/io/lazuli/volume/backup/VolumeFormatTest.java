@@ -1,6 +1,7 @@
 package io.lazuli.volume.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,7 @@ import io.lazuli.fabric.volume.Volume;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.VolumeMount;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.volume.store.VolumeCounting;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -28,8 +30,18 @@ class VolumeFormatTest {
         assertTrue(assertThrows(BackupException.class, () -> below.check(item, null)).getMessage().contains("format level 31"));
     }
 
+    @Test
+    void aBackupTellsWhetherTheBlocksOfAVolumeCount() {
+        assertFalse(VolumeItems.countsBlocks(itemOf("pack", UUID.randomUUID())));
+        assertTrue(VolumeItems.countsBlocks(itemOf("pack", VolumeCounting.newId())));
+    }
+
     private static Item itemOf(String reference) {
-        Volume volume = Volume.create(new UUID(1, 2), InstanceKey.parse("wiki/web/0"), new VolumeMount("data", "data", 100),
+        return itemOf(reference, new UUID(1, 2));
+    }
+
+    private static Item itemOf(String reference, UUID id) {
+        Volume volume = Volume.create(id, InstanceKey.parse("wiki/web/0"), new VolumeMount("data", "data", 100),
                 new Volume.Owner("red", 1, 1, 1), 0);
         Snapshot snapshot = Snapshot.of(0, Snapshot.Cause.STOP, new SnapshotRoot(reference, 1, 1), "", "");
         return VolumeItems.itemOf(volume.append(snapshot), "", "");

@@ -21,6 +21,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.volume.snapshot.MemoryPacks;
 import io.lazuli.volume.snapshot.PackStore;
+import io.lazuli.volume.snapshot.ProjectPermits;
 import io.lazuli.volume.snapshot.SnapshotReader;
 import io.lazuli.volume.store.ChangeHints;
 import io.lazuli.volume.store.StoredVolumes;
@@ -36,9 +37,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Nodes with real directories and one store in memory. The test runs the passes of their keepers, and moves the clock. */
@@ -52,6 +53,8 @@ final class KeeperCloud implements Clock, AutoCloseable {
     final PackStore packs = new MemoryPacks();
     final FormatLevel level;
     boolean storageWorks = true;
+    /** Unless a test changes it, volumes are those of an earlier release, whose lengths count. */
+    Supplier<UUID> ids = UUID::randomUUID;
     private final Path directory;
     private final List<Node> nodes = new ArrayList<>();
     private final AtomicLong millis = new AtomicLong(1_000_000);
@@ -202,8 +205,8 @@ final class KeeperCloud implements Clock, AutoCloseable {
             users = new VolumeUsers(KeeperCloud.this, () -> { });
             users.assign(assigned);
             keeper = new VolumeKeeper(new KeeperContext(name, directory.resolve(name), catalog, KeeperCloud.this::packs,
-                    spec -> true, KeeperCloud.this, UUID::randomUUID, Duration.ofMinutes(1), new Semaphore(1), level), KEY,
-                    users, () -> { });
+                    spec -> true, KeeperCloud.this, () -> ids.get(), Duration.ofMinutes(1), new ProjectPermits(1, 1), level),
+                    KEY, users, () -> { });
         }
 
         Path top() {

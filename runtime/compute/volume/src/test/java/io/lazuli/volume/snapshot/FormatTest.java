@@ -44,7 +44,7 @@ class FormatTest {
         tar.writeBytes(new byte[TarWriter.END_BYTES]);
         assertEquals(new SnapshotRoot("0-14fe:189:65:6d6a4d9a574e382ad17d00f738758823", 4, 5120),
                 TarImport.store(new MemoryPacks(), Optional.empty(), "", new ByteArrayInputStream(tar.toByteArray()), 5120,
-                        false, LEVEL, temp),
+                        false, LEVEL, temp, "red"),
                 "stored snapshots must stay readable, so another format needs another version");
     }
 
@@ -61,7 +61,8 @@ class FormatTest {
         MemoryPacks packs = new MemoryPacks();
 
         SnapshotRoot root =
-                TarImport.store(packs, Optional.empty(), "", new ByteArrayInputStream(tar.toByteArray()), 0, true, LEVEL, temp);
+                TarImport.store(packs, Optional.empty(), "", new ByteArrayInputStream(tar.toByteArray()), 0, true, LEVEL, temp,
+                        "red");
 
         assertEquals(new SnapshotRoot("0-92:56:90:fd703e5cc10222d9c60ee3106697926b:attributes", 1, 0), root,
                 "stored snapshots must stay readable, so another format needs another version");

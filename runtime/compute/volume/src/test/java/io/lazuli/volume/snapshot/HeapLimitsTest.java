@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -51,6 +52,33 @@ class HeapLimitsTest {
 
         large.close();
         tree(100_000, 0);
+    }
+
+    @Test
+    void aProjectWithManySmallTreesGivesWayToTheOneLargeTreeOfAnother() throws IOException {
+        List<HeapShare> many = new ArrayList<>();
+        for (int trees = 0; trees < 10; trees++) {
+            many.add(tree("red", 2_700, 4_000));
+        }
+
+        HeapShare large = tree("blue", 100_000, 0);
+
+        large.check();
+        assertThrows(Limits.CrowdedException.class, many.getFirst()::check);
+        many.getFirst().close();
+        many.getLast().check();
+    }
+
+    @Test
+    void treesBelowOneMibGetTheirProjectNoMoreThanThePool() throws IOException {
+        assertThrows(Limits.CrowdedException.class, () -> {
+            for (int trees = 0; trees < 200; trees++) {
+                tree("red", 230, 4_000);
+            }
+        });
+
+        assertEquals(128, pool.totalBytes().get() >> 20);
+        tree("blue", 100_000, 0).check();
     }
 
     @Test
@@ -90,7 +118,7 @@ class HeapLimitsTest {
         SnapshotRoot imported;
         try (InputStream in = Files.newInputStream(archive)) {
             imported = TarImport.store(packs, Optional.of(captured), "", in, 0, false, FormatLevel.at(FormatLevel.ATTRIBUTES),
-                    directory);
+                    directory, "red");
         }
         new SnapshotReader(packs, imported).verify();
         Path copy = Files.createDirectory(directory.resolve("copy"));
@@ -104,7 +132,7 @@ class HeapLimitsTest {
     private static TrackedDirectory open(Path data) throws IOException {
         Path state = Files.createDirectory(data.resolveSibling(data.getFileName() + "-state"));
         Tuning tuning = new Tuning(1 << 20, 16 << 20, 1 << 30, 1000, true, false);
-        TrackedDirectory tracked = TrackedDirectory.open(data, state, new VolumeOwners(state.resolve("ids")), tuning);
+        TrackedDirectory tracked = TrackedDirectory.open(data, state, new VolumeOwners(state.resolve("ids")), "red", tuning);
         tracked.keepAttributes();
         return tracked;
     }
@@ -136,11 +164,11 @@ class HeapLimitsTest {
 
     @Test
     void aFullLaneAdmitsNoTransferUntilOneHasEnded() throws IOException {
-        TransferLane lane = new TransferLane(32, Duration.ZERO);
-        TransferLane.Permit large = lane.take(48);
-        assertThrows(IOException.class, () -> lane.take(1));
+        TransferLane lane = new TransferLane(32, 0, Duration.ZERO);
+        ProjectPermits.Permit large = lane.take("red", 48);
+        assertThrows(IOException.class, () -> lane.take("red", 1));
         large.close();
-        lane.take(32).close();
+        lane.take("red", 32).close();
     }
 
     @Test
@@ -155,7 +183,11 @@ class HeapLimitsTest {
     }
 
     private HeapShare tree(int entries, int targetBytes) throws IOException {
-        HeapShare share = new HeapShare(pool);
+        return tree("red", entries, targetBytes);
+    }
+
+    private HeapShare tree(String project, int entries, int targetBytes) throws IOException {
+        HeapShare share = new HeapShare(pool, project);
         Inode inode = new Inode(Modes.LINK, new byte[targetBytes]);
         for (int i = 0; i < entries; i++) {
             share.add(new byte[40], inode);

@@ -97,7 +97,8 @@ class TarImportTest extends VolumeFixture {
         assertArrayEquals(content, stored("b/file"));
         assertArrayEquals(content, stored("c/%FF/file"));
         assertThrows(IllegalArgumentException.class,
-                () -> TarImport.store(packs, base, "d", new ByteArrayInputStream(export("a")), 20_000, false, level, temp));
+                () -> TarImport.store(packs, base, "d", new ByteArrayInputStream(export("a")), 20_000, false, level, temp,
+                        "red"));
     }
 
     @Test
@@ -170,7 +171,8 @@ class TarImportTest extends VolumeFixture {
 
         base = Optional.empty();
         for (byte[] tar : List.of(owned, plain)) {
-            base = Optional.of(TarImport.store(packs, base, "", new ByteArrayInputStream(tar), MAX_BYTES, true, level, temp));
+            base = Optional.of(TarImport.store(packs, base, "", new ByteArrayInputStream(tar), MAX_BYTES, true, level, temp,
+                    "red"));
         }
         List<String> owners = new ArrayList<>();
         TarReader exported = new TarReader(new ByteArrayInputStream(export("")));
@@ -289,7 +291,7 @@ class TarImportTest extends VolumeFixture {
 
     private SnapshotRoot store(String path, byte[] tar, boolean keepsOwners) throws IOException {
         base = Optional.of(
-                TarImport.store(packs, base, path, new ByteArrayInputStream(tar), MAX_BYTES, keepsOwners, level, temp));
+                TarImport.store(packs, base, path, new ByteArrayInputStream(tar), MAX_BYTES, keepsOwners, level, temp, "red"));
         return base.get();
     }
 

@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.volume.SnapshotRoot;
 import io.lazuli.testsupport.Area;
+import io.lazuli.volume.snapshot.linux.FileSystemKind;
+import io.lazuli.volume.snapshot.linux.Inotify;
 import io.lazuli.volume.snapshot.linux.Libc;
+import io.lazuli.volume.snapshot.linux.Modes;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.ref.Reference;
@@ -20,8 +23,10 @@ import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -116,10 +121,10 @@ class TrackedDirectoryTest extends VolumeFixture {
     @Test
     @SuppressWarnings("try")
     void longTransfersAndClientsDoNotHoldUpASmallSnapshot() throws IOException {
-        try (TransferLane.Permit unusedRestore = TransferLane.forRestore(Long.MAX_VALUE);
-                TransferLane.Permit unusedCapture = TransferLane.forCapture(Long.MAX_VALUE, 1_000);
-                TransferLane.Permit unusedDownload = TransferLane.forClient(Long.MAX_VALUE);
-                TransferLane.Permit unusedUpload = TransferLane.forClient(Long.MAX_VALUE)) {
+        try (ProjectPermits.Permit unusedRestore = TransferLane.forRestore("red", Long.MAX_VALUE);
+                ProjectPermits.Permit unusedCapture = TransferLane.forCapture("red", Long.MAX_VALUE, 1_000);
+                ProjectPermits.Permit unusedDownload = TransferLane.forClient(Long.MAX_VALUE);
+                ProjectPermits.Permit unusedUpload = TransferLane.forClient(Long.MAX_VALUE)) {
             writeFile("file", 10);
             assertRoundTrip();
         }
@@ -279,6 +284,57 @@ class TrackedDirectoryTest extends VolumeFixture {
         reopen(SMALL);
         capture();
         reader().verify();
+    }
+
+    @Test
+    @Tag(Area.SNAPSHOTS)
+    void aTreeThatHasLostItsHeapIsStillMeasuredAndAnotherProjectsIsStillStored() throws IOException {
+        for (int i = 0; i < 300; i++) {
+            Files.createSymbolicLink(data.resolve("link" + i), Path.of("x".repeat(4_000)));
+        }
+        writeFile("file", 5_000);
+        TrackedDirectory.Measurement withTree = tracked.measure();
+        List<HeapShare> crowd = new ArrayList<>();
+        try {
+            Inode link = new Inode(Modes.LINK, new byte[1 << 20]);
+            assertThrows(Limits.CrowdedException.class, () -> {
+                while (true) {
+                    crowd.add(new HeapShare("red"));
+                    crowd.getLast().add(Names.NONE, link);
+                }
+            });
+
+            tracked.giveWay();
+
+            assertEquals(withTree, tracked.measure());
+            assertTrue(withTree.usage().diskBytes() > 300 * 4_000);
+            assertThrows(Limits.CrowdedException.class, this::capture);
+            try (TrackedDirectory other = TrackedDirectory.open(data, state, new VolumeOwners(temp.resolve("ids")), "blue")) {
+                assertEquals(301, capture(other).entries());
+            }
+        } finally {
+            crowd.forEach(HeapShare::close);
+        }
+    }
+
+    @Test
+    @Tag(Area.SNAPSHOTS)
+    void aProjectGetsAnInotifyInstanceBackFromOneThatHasAll() throws IOException {
+        List<Watches> red = Stream.generate(() -> new Watches(data, FileSystemKind.OTHER, "red")).limit(Inotify.MAX_INSTANCES)
+                .toList();
+        try (Watches blue = new Watches(copy, FileSystemKind.OTHER, "blue")) {
+            red.forEach(watches -> watches.start(1));
+            blue.start(1);
+            assertFalse(blue.isActive());
+
+            red.forEach(Watches::giveWay);
+            blue.start(1);
+
+            assertTrue(blue.isActive());
+            assertTrue(red.getFirst().isActive());
+        } finally {
+            red.forEach(Watches::close);
+        }
     }
 
     @Test

@@ -55,9 +55,9 @@ abstract class VolumeFixture {
         data = Files.createDirectory(temp.resolve("data"));
         state = Files.createDirectory(temp.resolve("state"));
         copy = Files.createDirectory(temp.resolve("copy"));
-        tracked = TrackedDirectory.open(data, state, new VolumeOwners(temp.resolve("ids")), SMALL);
+        tracked = TrackedDirectory.open(data, state, new VolumeOwners(temp.resolve("ids")), "red", SMALL);
         trackedCopy = TrackedDirectory.open(copy, Files.createDirectory(temp.resolve("copy-state")),
-                new VolumeOwners(temp.resolve("copy-ids")), SMALL);
+                new VolumeOwners(temp.resolve("copy-ids")), "red", SMALL);
         tracked.keepAttributes();
         trackedCopy.keepAttributes();
     }
@@ -78,7 +78,7 @@ abstract class VolumeFixture {
     /** As below their format level. */
     void reopenWithoutAttributes(Tuning tuning) throws IOException {
         tracked.close();
-        tracked = TrackedDirectory.open(data, state, new VolumeOwners(temp.resolve("ids")), tuning);
+        tracked = TrackedDirectory.open(data, state, new VolumeOwners(temp.resolve("ids")), "red", tuning);
     }
 
     SnapshotRoot capture() throws IOException {

@@ -225,9 +225,18 @@ public final class Descriptor implements AutoCloseable {
     }
 
     public FileSystemKind fileSystemKind() throws IOException {
+        return FileSystemKind.of(fileSystemMagic());
+    }
+
+    /** XFS allocates blocks ahead of growing files. */
+    public boolean isOnXfs() throws IOException {
+        return fileSystemMagic() == FileSystemKind.XFS;
+    }
+
+    private int fileSystemMagic() throws IOException {
         long[] statfs = new long[STATFS_LONGS];
         Libc.check(Libc.fstatfs(number, statfs), "examine the file system of", ownName);
-        return FileSystemKind.of((int) statfs[0]);
+        return (int) statfs[0];
     }
 
     public void createDirectory(byte[] name) throws IOException {

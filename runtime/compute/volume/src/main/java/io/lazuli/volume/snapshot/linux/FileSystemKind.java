@@ -9,7 +9,7 @@ public enum FileSystemKind {
     OTHER;
 
     private static final int EXT4 = 0xef53;
-    private static final int XFS = 0x58465342;
+    static final int XFS = 0x58465342;
     private static final int BTRFS = 0x9123683e;
     private static final int TMPFS = 0x01021994;
 

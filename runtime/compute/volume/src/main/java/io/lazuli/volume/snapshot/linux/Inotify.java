@@ -4,8 +4,12 @@ import com.sun.jna.Native;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The kernel's queue of changes in watched directories. Each volume has its own, so that a busy one overflows no other. */
 public final class Inotify implements AutoCloseable {
@@ -17,7 +21,10 @@ public final class Inotify implements AutoCloseable {
     }
 
     /** Half of what a user has by default. The programs need some too. */
-    private static final int MAX_INSTANCES = 64;
+    public static final int MAX_INSTANCES = 64;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Inotify.class);
+    private static final Path MAX_WATCHES = Path.of("/proc/sys/fs/inotify/max_user_watches");
     private static final Semaphore INSTANCES = new Semaphore(MAX_INSTANCES);
     private static final int MAX_READS = 256;
     private static final int BUFFER_BYTES = 16 << 10;
@@ -33,6 +40,16 @@ public final class Inotify implements AutoCloseable {
 
     private Inotify(int descriptor) {
         this.descriptor = descriptor;
+    }
+
+    /** The kernel's limit for all processes of the node's user. */
+    public static long maxWatches() {
+        try {
+            return Long.parseLong(Files.readAllLines(MAX_WATCHES).getFirst());
+        } catch (IOException e) {
+            LOG.warn("The watches of volumes are not shared by project, because their limit is unknown: {}", e.toString());
+            return Long.MAX_VALUE;
+        }
     }
 
     /** Empty if no instance is left. */
