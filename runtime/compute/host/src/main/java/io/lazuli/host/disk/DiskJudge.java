@@ -92,7 +92,8 @@ final class DiskJudge {
                 .reduce(0, DiskUsage::sum);
         return 2 * grownBytes < before.freeBytes() - now.freeBytes() ? List.of()
                 : now.bytes().keySet().stream().filter(owner -> growthBytes(owner, before, now) >= minGrowthBytes)
-                        .sorted(Comparator.<FileOwner>comparingLong(owner -> growthBytes(owner, before, now)).reversed()).toList();
+                        .sorted(Comparator.<FileOwner>comparingLong(owner -> growthBytes(owner, before, now)).reversed())
+                        .toList();
     }
 
     /**

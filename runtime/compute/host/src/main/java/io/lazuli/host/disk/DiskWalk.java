@@ -43,7 +43,8 @@ public final class DiskWalk {
         tops.stream().filter(Files::exists).forEach(top -> byName.put(top.toAbsolutePath().toString(), top));
         Map<Path, DiskUsage> usages = new HashMap<>();
         if (!byName.isEmpty()) {
-            find(privilegedPrefix(), Stream.concat(byName.keySet().stream(), Stream.of("-xdev", "-printf", ENTRY_FORMAT)), line -> {
+            Stream<String> arguments = Stream.concat(byName.keySet().stream(), Stream.of("-xdev", "-printf", ENTRY_FORMAT));
+            find(privilegedPrefix(), arguments, line -> {
                 String[] fields = line.split(" ", ENTRY_FIELDS);
                 usages.merge(byName.get(fields[ENTRY_FIELDS - 1]), usageOf(fields, discountsXfs), DiskUsage::plus);
             });

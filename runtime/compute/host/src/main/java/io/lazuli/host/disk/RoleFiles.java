@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  */
 public record RoleFiles(Path host, Supplier<Map<Path, InstanceKey>> volumes, Supplier<Map<Long, InstanceKey>> processes) {
 
-    /** Blocks. It measures volumes itself, because the numbers of their keepers lag, and {@code fallocate} takes a disk at once. */
+    /** Blocks. It measures volumes itself, because their keepers lag, and {@code fallocate} takes a disk at once. */
     Map<FileOwner, Long> bytesByOwner() throws IOException {
         Map<Path, FileOwner> owners = new HashMap<>();
         for (Map.Entry<Path, InstanceKey> volume : volumes.get().entrySet()) {

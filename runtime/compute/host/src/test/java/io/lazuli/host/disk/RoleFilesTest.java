@@ -31,7 +31,7 @@ class RoleFilesTest {
     void eachEntryCountsWithTheLargerOfItsLengthAndItsBlocksAndHardLinksCountOnce() throws Exception {
         Path run = Files.createDirectories(host.resolve("instances/shop.web.0-x/tmp"));
         Path reserved = Files.createFile(run.resolve("reserved"));
-        assertEquals(0, new ProcessBuilder("fallocate", "--keep-size", "--length", "2MiB", reserved.toString()).start().waitFor());
+        assertEquals(0, new ProcessBuilder("fallocate", "--keep-size", "-l", "2MiB", reserved.toString()).start().waitFor());
         Files.createLink(run.resolve("again"), reserved);
         try (RandomAccessFile sparse = new RandomAccessFile(run.resolve("sparse").toFile(), "rw")) {
             sparse.setLength(8 * MIB);

@@ -115,8 +115,8 @@ final class VolumeFetcher {
             records.update(volume, now -> now.withHistory(now.history().withUpload(tag, context.clock().epochMillis())));
             try {
                 local.close();
-                var source =
-                        new TrackedDirectory.Source(local.tracked(volume), context.packs().of(volume.id(), tag), Optional.empty());
+                var source = new TrackedDirectory.Source(
+                        local.tracked(volume), context.packs().of(volume.id(), tag), Optional.empty());
                 SnapshotRoot root = TrackedDirectory.capture(List.of(source), users).getFirst();
                 Snapshot kept = Snapshot.of(context.clock().epochMillis(), Cause.STRANDED, root, requestId, "left on " + node);
                 records.update(volume, now -> {

@@ -136,7 +136,8 @@ public final class TrackedDirectory implements AutoCloseable {
 
     /**
      * The space that it takes now. It is as cheap, and takes the kernel's waiting events. If those are not enough, the result for
-     * a large tree lags by up to 40 s for each 100,000 entries. A tree that passes a limit or has lost its heap is walked so often.
+     * a large tree lags by up to 40 s for each 100,000 entries. So does that for one without a tree, which has passed a limit
+     * or lost its heap.
      */
     public Measurement measure() throws IOException {
         try {
