@@ -12,9 +12,11 @@ import java.util.Set;
  * @param secrets their names
  * @param implicitArguments the names of the variables that every stage gets without an {@code ARG}
  * @param minorVersion of buildah 1
+ * @param memoryMib the build's limit, which is the size of a tmpfs that names none
  */
 public record BuildahInputs(
-        Map<String, LocalImage> images, Set<String> secrets, Set<String> implicitArguments, int minorVersion, Context context) {
+        Map<String, LocalImage> images, Set<String> secrets, Set<String> implicitArguments, int minorVersion, Context context,
+        int memoryMib) {
 
     /** @param id under which buildah has it */
     public record LocalImage(String id, ImageConfig config) {}

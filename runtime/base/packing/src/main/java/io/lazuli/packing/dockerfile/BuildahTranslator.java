@@ -129,7 +129,7 @@ final class BuildahTranslator {
         } else if (step.flags().contains("--network=none")) {
             notes.add("--network=none is ignored: all steps have the network of the build.");
         }
-        RunMounts mounts = new RunMounts(this, step, scope, inputs.secrets());
+        RunMounts mounts = new RunMounts(this, step, scope, inputs);
         for (String mount : step.flagValues("--mount")) {
             mounts.add(mount);
         }

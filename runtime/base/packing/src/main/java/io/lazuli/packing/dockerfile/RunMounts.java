@@ -11,12 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 
 /** Translates the mounts of one {@code RUN}. */
 final class RunMounts {
 
     private static final Map<String, String> ALIASES =
             Map.of("dst", "target", "destination", "target", "src", "source", "readonly", "ro", "readwrite", "rw");
+    /** A tmpfs of size 0 has no limit, and does not tell what it holds. No such size overflows to 0. */
+    private static final Pattern POSITIVE_SIZE = Pattern.compile("[1-9][0-9]{0,8}[kmgKMG]|[1-9][0-9]{0,14}");
 
     final List<String> flags = new ArrayList<>();
     /** Commands of the shell that go before the step's own. */
@@ -27,12 +30,14 @@ final class RunMounts {
     private final Instruction step;
     private final StageScope scope;
     private final Set<String> secrets;
+    private final int memoryMib;
 
-    RunMounts(BuildahTranslator translator, Instruction step, StageScope scope, Set<String> secrets) {
+    RunMounts(BuildahTranslator translator, Instruction step, StageScope scope, BuildahInputs inputs) {
         this.translator = translator;
         this.step = step;
         this.scope = scope;
-        this.secrets = secrets;
+        this.secrets = inputs.secrets();
+        this.memoryMib = inputs.memoryMib();
     }
 
     /** A key without a value has {@code true}. */
@@ -66,7 +71,10 @@ final class RunMounts {
                 write(options);
             }
             case "tmpfs" -> {
-                Optional.ofNullable(options.remove("size")).ifPresent(size -> options.put("tmpfs-size", size));
+                // It goes last, because the last size holds.
+                String own = options.remove("tmpfs-size");
+                options.put("tmpfs-size", Optional.ofNullable(options.remove("size")).or(() -> Optional.ofNullable(own))
+                        .filter(POSITIVE_SIZE.asMatchPredicate()).orElse(memoryMib + "m"));
                 write(options);
             }
             case "secret" -> addSecret(options);

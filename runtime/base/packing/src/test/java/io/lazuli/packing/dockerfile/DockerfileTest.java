@@ -30,7 +30,7 @@ class DockerfileTest {
         Dockerfile file = read(text, "");
         Map<String, BuildahInputs.LocalImage> images =
                 file.images().stream().collect(Collectors.toMap(one -> one, one -> new BuildahInputs.LocalImage("ID", BASE)));
-        return BuildahScript.of(file, new BuildahInputs(images, Set.of("TOKEN"), Set.of(), 28, path -> path));
+        return BuildahScript.of(file, new BuildahInputs(images, Set.of("TOKEN"), Set.of(), 28, path -> path, 512));
     }
 
     private static String lastLine(String text) throws PackingException, IOException {
@@ -67,6 +67,16 @@ class DockerfileTest {
         }
         assertEquals(List.of("cat << 'A' <<B\n# $x \\\nA\n\nB\n"),
                 List.copyOf(script("FROM a\nRUN cat << 'A' <<B\n# $x \\\nA\n\nB").documents().values()));
+    }
+
+    @Test
+    void everyTmpfsHasASize() throws Exception {
+        assertEquals("RUN --mount=type=tmpfs,target=/t,tmpfs-size=8m a",
+                lastLine("FROM a\nRUN --mount=type=tmpfs,size=8m,dst=/t a"));
+        for (String size : List.of("", ",size=0", ",tmpfs-size=0k", ",size=16e")) {
+            assertEquals("RUN --mount=type=tmpfs,target=/t,tmpfs-size=512m a",
+                    lastLine("FROM a\nRUN --mount=type=tmpfs" + size + ",dst=/t a"));
+        }
     }
 
     @Test

@@ -35,7 +35,7 @@ final class Judge {
             DiskRules.judge(node, diagnosis);
             JvmRules.judge(node, facts.nowMillis(), diagnosis);
             facts.cloud().map(cloud -> cloud.limitProblems().get(node.id())).ifPresent(problem -> diagnosis.add(
-                    NOTE, Check.MEMORY, node.id(), "for roles with 'resources' on " + node.id() + ", " + problem,
+                    NOTE, Check.MEMORY, node.id(), "for roles and builds on " + node.id() + ", " + problem,
                     "a role can go beyond its limits, and slow the node or take its memory for a moment",
                     "let the node make cgroups, as with Delegate= in its service; see the page \"Resources\" of the manual"));
             passOnWarnings(node, diagnosis);

@@ -65,7 +65,7 @@ final class BuildahSession {
         Map<String, BuildahInputs.LocalImage> images = provideImages(targets);
         List<BuildahScript> scripts = new ArrayList<>();
         for (DockerTarget target : targets) {
-            scripts.add(target.translate(images, workspace.job().secrets().keySet(), buildah));
+            scripts.add(target.translate(images, workspace.job().secrets().keySet(), buildah, workspace.limits().memoryMib()));
         }
         BuildahSandbox.handOver(workspace.source());
         BuildahLog log = new BuildahLog(images, workspace::say);

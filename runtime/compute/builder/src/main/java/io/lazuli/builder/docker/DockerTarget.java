@@ -59,11 +59,11 @@ record DockerTarget(BuildApi.Dockerfile order, Dockerfile file, StepVariables va
         }
     }
 
-    BuildahScript translate(Map<String, BuildahInputs.LocalImage> images, Set<String> secrets, Buildah buildah)
+    BuildahScript translate(Map<String, BuildahInputs.LocalImage> images, Set<String> secrets, Buildah buildah, int memoryMib)
             throws IOException {
         try {
-            return BuildahScript.of(file,
-                    new BuildahInputs(images, secrets, variables.implicit, buildah.minorVersion(), new BuildContext(context)));
+            return BuildahScript.of(file, new BuildahInputs(
+                    images, secrets, variables.implicit, buildah.minorVersion(), new BuildContext(context), memoryMib));
         } catch (PackingException e) {
             throw refusal(order, e.getMessage());
         }

@@ -162,7 +162,7 @@ public final class BuildExecutor {
             Path directory = directories.take("probe-" + UUID.randomUUID());
             try {
                 HostParts parts = host();
-                return new NodeShell(parts, PROBE, sandbox, new BuildProcesses(parts, PROBE, 0, cancellation))
+                return new NodeShell(parts, PROBE, sandbox, new BuildProcesses(parts, PROBE, "", 0, cancellation))
                         .versions(language, directory);
             } finally {
                 directories.release(directory);

@@ -3,6 +3,7 @@ package io.lazuli.builder.work;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.OomScore;
 import io.lazuli.host.Resources;
+import io.lazuli.host.SandboxLimits;
 import io.lazuli.host.agent.HostParts;
 import io.lazuli.host.code.Errors;
 import io.lazuli.host.container.Container;
@@ -11,6 +12,8 @@ import io.lazuli.host.log.LineStream;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.host.program.ScriptProcess;
 import io.lazuli.host.room.ResourceConsumer;
+import io.lazuli.host.room.SandboxKind;
+import io.lazuli.host.sandbox.Sandbox;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -18,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -36,14 +40,16 @@ final class BuildProcesses {
 
     private final HostParts host;
     private final InstanceKey key;
+    private final String project;
     private final int memoryMib;
     private final Cancellation cancellation;
     private final List<Container> containers = new ArrayList<>();
     private boolean stuck;
 
-    BuildProcesses(HostParts host, InstanceKey key, int memoryMib, Cancellation cancellation) {
+    BuildProcesses(HostParts host, InstanceKey key, String project, int memoryMib, Cancellation cancellation) {
         this.host = host;
         this.key = key;
+        this.project = project;
         this.memoryMib = memoryMib;
         this.cancellation = cancellation;
     }
@@ -60,10 +66,11 @@ final class BuildProcesses {
         cancellation.forbidInterrupt();
         try (ResourceConsumer consumer = admit()) {
             Process leader = container.leader();
+            SandboxLimits limits = consumer.sandboxed(SandboxKind.CONTAINER, project);
             consumer.enter(leader.toHandle(), leader.toHandle());
             Thread copier;
             try {
-                container.start(launch, LOWER_PRIORITY + DIE_FIRST, consumer.cgroups());
+                container.start(launch, LOWER_PRIORITY + DIE_FIRST, consumer.cgroups(), limits);
                 copier = copy(leader.getInputStream(), lines);
                 await(leader);
             } finally {
@@ -74,11 +81,11 @@ final class BuildProcesses {
         }
     }
 
-    /** The same for a script. It closes the process. */
-    int run(ScriptProcess process, String script, Map<String, String> variables, boolean hasSecrets, Consumer<String> lines)
-            throws IOException, InterruptedException {
+    /** The same for a script. @param directory as the script sees it */
+    int run(Optional<Sandbox> sandbox, Path directory, String script, Map<String, String> variables, boolean hasSecrets,
+            Consumer<String> lines) throws IOException, InterruptedException {
         cancellation.forbidInterrupt();
-        try (process; ResourceConsumer consumer = admit()) {
+        try (ResourceConsumer consumer = admit(); ScriptProcess process = newProcess(sandbox, directory, consumer)) {
             process.start(LOWER_PRIORITY + script, variables, hasSecrets, (root, shell) -> {
                 consumer.enter(root, shell);
                 OomScore.maximize(shell);
@@ -92,6 +99,11 @@ final class BuildProcesses {
             }
             return finish(process.leader(), copier);
         }
+    }
+
+    private ScriptProcess newProcess(Optional<Sandbox> sandbox, Path directory, ResourceConsumer consumer) throws IOException {
+        sandbox.ifPresent(present -> present.limit(consumer.sandboxed(SandboxKind.PROGRAM, project)));
+        return new ScriptProcess(host.programs(), sandbox, directory);
     }
 
     private ResourceConsumer admit() {

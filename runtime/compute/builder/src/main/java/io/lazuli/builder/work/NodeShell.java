@@ -74,8 +74,7 @@ final class NodeShell {
             environment.merge(TrustFiles.JAVA_VARIABLE, "\"-Duser.home=" + environment.get("HOME") + "\" \"-Djava.io.tmpdir="
                     + environment.get("TMPDIR") + "\"", (given, own) -> own + " " + given);
             environment.put(BuildPlan.CACHE_VARIABLE, show(sandbox, "cache", directories.cache()).toString());
-            ScriptProcess process = new ScriptProcess(host.programs(), sandbox, show(sandbox, "app", directories.source()));
-            return processes.run(process, script, environment, hasSecrets, lines);
+            return processes.run(sandbox, show(sandbox, "app", directories.source()), script, environment, hasSecrets, lines);
         }
     }
 

@@ -62,7 +62,7 @@ public final class Workspace {
         this.directory = directory;
         this.log = log;
         this.cancellation = cancellation;
-        this.processes = new BuildProcesses(host, key(), executor.limits().memoryMib(), cancellation);
+        this.processes = new BuildProcesses(host, key(), job.tenancy().project(), executor.limits().memoryMib(), cancellation);
     }
 
     public BuildJob job() {

@@ -21,10 +21,12 @@ import java.util.stream.Stream;
  * @param sandboxes present if the code may run only in a sandbox
  * @param network present if that sandbox must have its own network
  * @param containers present for an image, whose layers are then on the node
+ * @param project of the run; empty inside a role host
  */
 public record Grant(
         Optional<StorageAccess> storage, Map<String, String> secrets, Optional<Sandboxes> sandboxes,
-        List<DatabaseAccess> databases, RunIdentity identity, Optional<OwnNetwork> network, Optional<Containers> containers) {
+        List<DatabaseAccess> databases, RunIdentity identity, Optional<OwnNetwork> network, Optional<Containers> containers,
+        String project) {
 
     public static final Grant NONE = new Grant(Optional.empty(), Map.of(), Optional.empty(), List.of());
 
@@ -36,25 +38,29 @@ public record Grant(
     public Grant(
             Optional<StorageAccess> storage, Map<String, String> secrets, Optional<Sandboxes> sandboxes,
             List<DatabaseAccess> databases) {
-        this(storage, secrets, sandboxes, databases, RunIdentity.NONE, Optional.empty(), Optional.empty());
+        this(storage, secrets, sandboxes, databases, RunIdentity.NONE, Optional.empty(), Optional.empty(), "");
     }
 
     public Grant with(List<DatabaseAccess> others) {
-        return new Grant(storage, secrets, sandboxes, others, identity, network, containers);
+        return new Grant(storage, secrets, sandboxes, others, identity, network, containers, project);
+    }
+
+    public Grant inProject(String name) {
+        return new Grant(storage, secrets, sandboxes, databases, identity, network, containers, name);
     }
 
     public Grant with(RunIdentity other) {
-        return new Grant(storage, secrets, sandboxes, databases, other, network, containers);
+        return new Grant(storage, secrets, sandboxes, databases, other, network, containers, project);
     }
 
     public Grant with(OwnNetwork own) {
-        return new Grant(storage, secrets, sandboxes, databases, identity, Optional.of(own), containers);
+        return new Grant(storage, secrets, sandboxes, databases, identity, Optional.of(own), containers, project);
     }
 
     /** A container has the roots for its databases at another path than the node. */
     public Grant with(Containers ofNode) {
         List<DatabaseAccess> inside = databases.stream().map(one -> one.withRootsAt(ContainerFiles.TRUST.bundle())).toList();
-        return new Grant(storage, secrets, sandboxes, inside, identity, network, Optional.of(ofNode));
+        return new Grant(storage, secrets, sandboxes, inside, identity, network, Optional.of(ofNode), project);
     }
 
     /** The secrets, and the passwords of the databases. */

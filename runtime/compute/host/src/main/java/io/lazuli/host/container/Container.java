@@ -5,6 +5,7 @@ import static io.lazuli.host.container.ContainerShell.quote;
 import io.lazuli.host.ImageOptions;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.OomScore;
+import io.lazuli.host.SandboxLimits;
 import io.lazuli.host.StartFailure;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.ids.IdSpace;
@@ -81,13 +82,16 @@ public final class Container implements AutoCloseable {
      * @param firstLine a command whose effect all processes inherit, or none
      * @param cgroups which the leader and its descendants have joined, by the names of their controllers
      */
-    public void start(ImageLaunch launch, String firstLine, Map<String, Path> cgroups) throws IOException, InterruptedException {
-        config = new RuntimeConfig(launch, files.user(), IdSpace.get().hasSubordinateIds(), buildsImages);
+    public void start(ImageLaunch launch, String firstLine, Map<String, Path> cgroups, SandboxLimits limits)
+            throws IOException, InterruptedException {
+        config = new RuntimeConfig(launch, files.user(), IdSpace.get().hasSubordinateIds(), buildsImages, limits);
+        files.mountSharedMemory(limits.tmpfsBytes());
         files.mountCgroups(cgroups);
         OomScore.raise(shell.handle());
         shell.run("runc cannot be started", firstLine + "ln -s /proc/self/fd/0 config.json");
         Path started = directory.resolve("pid");
         shell.runLast("printf %s " + quote(config.container(ContainerFiles.ROOT, files.hostname(), files.binds())) + " | "
+                + limits.processes().map(limit -> SandboxLimits.PRLIMIT + " --nproc=" + limit.shared() + " -- ").orElse("")
                 + RUNC + (idle ? "create" : "run") + " --no-new-keyring --pid-file " + quote(started) + " " + id + " 2>&1"
                 + (idle ? " && wait" : ""));
         while (!Files.exists(started)) {

@@ -140,6 +140,18 @@ public final class ContainerFiles implements ServiceEntrypoint.ImageFiles {
     }
 
     /**
+     * Mounts {@code /dev/shm}, unless a volume is there. The node measures it in the stage, where the image cannot hide it by a
+     * {@code chroot} or the mode of a directory.
+     */
+    void mountSharedMemory(long sizeBytes) throws IOException {
+        if (binds.putIfAbsent("/dev/shm", STAGE + "/shm") == null) {
+            shell.run("its /dev/shm cannot be mounted", "mkdir shm",
+                    "mount -n -t tmpfs -o nosuid,nodev,noexec,mode=1777,size=" + sizeBytes + " shm shm",
+                    "chown " + owner(0, 0) + " shm");
+        }
+    }
+
+    /**
      * Makes all cgroups read-only, or runc would move the program out of its own. It shows these, because runtimes such as Java
      * size themselves by their limits.
      *

@@ -1,6 +1,7 @@
 package io.lazuli.host.container;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lazuli.host.SandboxLimits;
 import io.lazuli.host.ids.IdSpace;
 import io.lazuli.host.session.OpenSession;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  * @param buildsImages it may then mount within its namespaces. It gets no cgroup namespace, in which it could mount its own
  *     group and lift its limits
  */
-record RuntimeConfig(ImageLaunch launch, ImageUser user, boolean subordinateIds, boolean buildsImages) {
+record RuntimeConfig(ImageLaunch launch, ImageUser user, boolean subordinateIds, boolean buildsImages, SandboxLimits limits) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     /** Those of Docker. They count only in the container's user namespace, which does not own its network. */
@@ -78,16 +79,17 @@ record RuntimeConfig(ImageLaunch launch, ImageUser user, boolean subordinateIds,
                 "env", launch.environment().entrySet().stream().map(one -> one.getKey() + "=" + one.getValue()).toList(),
                 "user", subordinateIds ? Map.of("uid", user.uid(), "gid", user.gid(), "additionalGids", user.groups())
                         : Map.of("uid", 0, "gid", 0),
-                "capabilities", Map.of("bounding", bounding, "effective", held, "permitted", held));
+                "capabilities", Map.of("bounding", bounding, "effective", held, "permitted", held),
+                "rlimits", limits.processes().stream()
+                        .map(limit -> Map.of("type", "RLIMIT_NPROC", "soft", limit.own(), "hard", limit.own())).toList());
     }
 
     private List<?> mounts(Map<String, String> binds) {
         List<Map<String, ?>> mounts = new ArrayList<>(List.of(
                 mount("/proc", "proc", "proc", "nosuid,nodev,noexec"),
-                mount("/dev", "tmpfs", "tmpfs", "nosuid,mode=755,size=64m"),
+                mount("/dev", "tmpfs", "tmpfs", "nosuid,mode=755,size=64m,nr_inodes=16k"),
                 mount("/dev/pts", "devpts", "devpts",
                         "nosuid,noexec,newinstance,ptmxmode=666,mode=620" + (subordinateIds ? ",gid=5" : "")),
-                mount("/dev/shm", "tmpfs", "shm", "nosuid,nodev,noexec,mode=1777"),
                 mount("/dev/mqueue", "mqueue", "mqueue", "nosuid,nodev,noexec")));
         // A path sorts before those below it.
         new TreeMap<>(binds).forEach((path, source) -> mounts.add(mount(path, "bind", source, "bind")));

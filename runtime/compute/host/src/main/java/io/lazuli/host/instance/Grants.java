@@ -51,7 +51,8 @@ public record Grants(
         return CompletableFuture.runAsync(() -> claim(spec), blocking).thenCompose(claimed -> sandboxesOf(spec)).thenCompose(
                 confined -> storageOf(spec, earlier.flatMap(Grant::storage)).thenCombine(
                         earlier.isPresent() ? CompletableFuture.completedStage(earlier.get().secrets()) : secretsOf(spec),
-                        (storage, secrets) -> new Grant(storage, secrets, confined, List.of()))
+                        (storage, secrets) -> new Grant(storage, secrets, confined, List.of())
+                                .inProject(spec.tenancy().project()))
                         .thenCombine(databasesOf(spec, earlier.map(Grant::databases)), Grant::with))
                 .thenCompose(grant -> identityOf(spec, earlier.map(Grant::identity)).thenApply(grant::with))
                 .thenCompose(grant -> withNetwork(spec, grant));

@@ -11,6 +11,7 @@ import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.Mask;
 import io.lazuli.host.packages.IdentityVariables;
 import io.lazuli.host.room.ResourceConsumer;
+import io.lazuli.host.room.SandboxKind;
 import io.lazuli.host.sandbox.Sandbox;
 import java.io.IOException;
 import java.io.InputStream;
@@ -151,6 +152,9 @@ final class RoleHostProcess {
     private void live() {
         try (occupant; RunIdentity.Admission admission = launch.code().grant().identity().admit();
                 Sandbox sandbox = launch.code().openSandbox(admission)) {
+            if (sandbox != null) {
+                sandbox.limit(occupant.sandboxed(SandboxKind.ROLE_HOST, launch.code().grant().project()));
+            }
             ProcessBuilder builder = sandbox == null ? launch.plain(occupant.isLimited()) : launch.in(sandbox);
             if (launch.code().options().identity().managed()) {
                 builder.environment().keySet().removeAll(IdentityVariables.WITHHELD);

@@ -4,6 +4,7 @@ import ch.qos.logback.core.Context;
 import io.lazuli.host.ImageOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
+import io.lazuli.host.SandboxLimits;
 import io.lazuli.host.StartFailure;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.container.Container;
@@ -18,6 +19,7 @@ import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageFiles;
 import io.lazuli.host.room.ResourceConsumer;
+import io.lazuli.host.room.SandboxKind;
 import io.lazuli.host.unsaved.WriteWatch;
 import io.lazuli.packing.image.ImageConfig;
 import java.io.FileNotFoundException;
@@ -142,12 +144,13 @@ final class ImageProgram implements Program {
     private void start(Container container, ImageLaunch launch, ResourceConsumer consumer)
             throws IOException, InterruptedException {
         ProcessHandle root = container.leader().toHandle();
+        SandboxLimits limits = consumer.sandboxed(SandboxKind.CONTAINER, code.grant().project());
         consumer.enter(root, root);
         if (run.interactive()) {
             container.stayIdle();
         }
         try {
-            container.start(launch, run.volumes().enter(root.pid(), consumer), consumer.cgroups());
+            container.start(launch, run.volumes().enter(root.pid(), consumer), consumer.cgroups(), limits);
         } catch (StartFailure e) {
             throw consumer.overrun().map(overrun -> new StartFailure(e.kind(), overrun)).orElse(e);
         }

@@ -54,8 +54,8 @@ record PackageEntry(ProcessHandle target, Optional<SystemCalls.OpenFile> owner, 
         List<String> filter = sandbox.filterPrefix();
         SystemCalls.OpenFile owner = calls.openOwnerOf(filesOf(init).resolve("ns/pid"));
         return new PackageEntry(init, Optional.of(owner),
-                Stream.of(open(init, owner), sandbox.networkPrefix(), shell(ENTER_OWNER), filter, shell(ENTER), others, last)
-                        .flatMap(List::stream).toList(), NAME_TERMINAL + launch);
+                Stream.of(open(init, owner), sandbox.networkPrefix(), shell(ENTER_OWNER), filter, shell(ENTER), others, last,
+                        sandbox.limitPrefix()).flatMap(List::stream).toList(), NAME_TERMINAL + launch);
     }
 
     private static List<String> open(ProcessHandle target, SystemCalls.OpenFile owner) {

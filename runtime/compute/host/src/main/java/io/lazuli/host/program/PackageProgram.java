@@ -13,6 +13,7 @@ import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.host.packages.ServletContainer;
 import io.lazuli.host.room.ResourceConsumer;
+import io.lazuli.host.room.SandboxKind;
 import io.lazuli.host.sandbox.Sandbox;
 import io.lazuli.host.unsaved.WriteWatch;
 import io.lazuli.packing.ProcfileRules;
@@ -153,7 +154,7 @@ final class PackageProgram implements Program {
             throws IOException, InterruptedException {
         String script = run.interactive() ? IDLE : launch.script(launch.program(), hasSecrets());
         WriteWatch.Run watched = run.files().writes().watch(code, sandbox.map(Sandbox::home));
-        try (watched; ResourceConsumer consumer = run.resources().admit(code.key(), code.options().sizing().resources());
+        try (watched; ResourceConsumer consumer = admit(sandbox);
                 ProcessGroup group = new ProcessGroup(machine, files.directory(), sandbox, files.overlay())) {
             try {
                 group.run((root, shell) -> {
@@ -166,6 +167,12 @@ final class PackageProgram implements Program {
             }
             return supervisor.supervise(group, consumer, siteOf(launch, files, sandbox, group.leader().toHandle()));
         }
+    }
+
+    private ResourceConsumer admit(Optional<Sandbox> sandbox) {
+        ResourceConsumer consumer = run.resources().admit(code.key(), code.options().sizing().resources());
+        sandbox.ifPresent(present -> present.limit(consumer.sandboxed(SandboxKind.PROGRAM, code.grant().project())));
+        return consumer;
     }
 
     @Override

@@ -98,6 +98,11 @@ record Cgroup(Kernel kernel, boolean unified, Path directory) {
         }
     }
 
+    /** Threads count too. A fork beyond the limit fails. */
+    void limitProcesses(long count) throws IOException {
+        write("pids.max", count);
+    }
+
     /** Moves a process with all its threads. Children that it starts afterwards are in the group too. */
     void add(long pid) throws IOException {
         write(PROCESSES, pid);

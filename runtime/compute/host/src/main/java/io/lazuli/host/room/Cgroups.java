@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,8 @@ final class Cgroups {
     private static final Logger LOG = LoggerFactory.getLogger(Cgroups.class);
     /** The node may start processes while it moves them. */
     private static final int MAX_MOVES = 10;
+    private static final String ROLES = "-roles";
+    private static final String SANDBOXES = "-sandboxes";
 
     private final Kernel kernel;
     private final Map<Controller, OwnCgroup> own;
@@ -27,16 +30,18 @@ final class Cgroups {
     private final long nodePid;
     private final NodeCapacity capacity;
     private final int machineMillicores;
+    private final long sharedProcesses;
 
     Cgroups(
             Kernel kernel, Map<Controller, OwnCgroup> own, String prefix, long nodePid, NodeCapacity capacity,
-            MachineSize machine) {
+            MachineSize machine, long sharedProcesses) {
         this.kernel = kernel;
         this.own = own;
         this.prefix = prefix;
         this.nodePid = nodePid;
         this.capacity = capacity;
         this.machineMillicores = machine.cpuMillicores();
+        this.sharedProcesses = sharedProcesses;
     }
 
     /** How the names of a node's groups begin. */
@@ -63,26 +68,37 @@ final class Cgroups {
     }
 
     /**
-     * Puts processes into a group with a limit. With v2 both controllers have one group of this name.
+     * Puts processes into a group with a limit. With v2 all controllers have one group of this name.
      *
-     * @param limit in MiB or millicores
+     * @param limit in MiB, millicores or processes
      * @throws IOException with the reason for people; {@link #remove} is due also then
      */
-    synchronized Cgroup confine(Controller controller, String name, int limit, List<Long> pids) throws IOException {
+    Cgroup confine(Controller controller, String name, int limit, List<Long> pids) throws IOException {
+        return confine(controller, ROLES, name, limit, pids);
+    }
+
+    /** Limits the processes of a sandbox without {@code resources}, which the limits of all roles together must not bind. */
+    Cgroup confineProcessesOnly(String name, int limit, List<Long> pids) throws IOException {
+        return confine(Controller.PIDS, SANDBOXES, name, limit, pids);
+    }
+
+    private synchronized Cgroup confine(Controller controller, String parentName, String name, int limit, List<Long> pids)
+            throws IOException {
         if (!own.containsKey(controller)) {
             throw new IOException("the system has no cgroup for " + controller.word());
         }
-        Cgroup roles = roles(own.get(controller));
-        if (roles.unified()) {
+        Cgroup parent = parent(own.get(controller), parentName);
+        if (parent.unified()) {
             delegate(controller, new Cgroup(kernel, true, own.get(controller).directory()));
         }
-        roles.make();
+        parent.make();
         switch (controller) {
-            case MEMORY -> roles.limitMemory(capacity.memoryMib());
-            case CPU -> roles.weighCpu(capacity.cpuMillicores());
+            case MEMORY -> parent.limitMemory(capacity.memoryMib());
+            case CPU -> parent.weighCpu(capacity.cpuMillicores());
+            case PIDS -> parent.limitProcesses(sharedProcesses);
         }
-        roles.handDown(controller);
-        Cgroup group = roles.child(name);
+        parent.handDown(controller);
+        Cgroup group = parent.child(name);
         group.make();
         limit(controller, group, limit);
         for (long pid : pids) {
@@ -102,41 +118,46 @@ final class Cgroups {
                 group.capCpu(Math.min(limit, machineMillicores));
                 group.weighCpu(limit);
             }
+            case PIDS -> group.limitProcesses(limit);
         }
     }
 
-    /** Kills what is left in the groups of this name. The group of all roles goes with the last. */
+    /** Kills what is left in the groups of this name. The group above goes with its last. */
     void remove(String name) {
-        for (OwnCgroup hierarchy : Set.copyOf(own.values())) {
-            Cgroup roles = roles(hierarchy);
+        for (Cgroup parent : parents()) {
             try {
-                roles.child(name).remove();
-                removeIfEmpty(roles);
+                parent.child(name).remove();
+                removeIfEmpty(parent);
             } catch (IOException e) {
-                LOG.warn("The cgroup {} stays until the node's next start: {}", roles.child(name).directory(), e.toString());
+                LOG.warn("The cgroup {} stays until the node's next start: {}", parent.child(name).directory(), e.toString());
             }
         }
     }
 
     /** Also removes what a node with the same data directory has left when it was killed, with the processes in it. */
     synchronized void removeAll() {
-        for (OwnCgroup hierarchy : Set.copyOf(own.values())) {
+        for (Cgroup parent : parents()) {
             try {
-                roles(hierarchy).remove();
+                parent.remove();
             } catch (IOException e) {
-                LOG.warn("The cgroup {} cannot be removed: {}", roles(hierarchy).directory(), e.toString());
+                LOG.warn("The cgroup {} cannot be removed: {}", parent.directory(), e.toString());
             }
         }
     }
 
-    private synchronized void removeIfEmpty(Cgroup roles) throws IOException {
-        if (roles.exists() && roles.children().isEmpty()) {
-            kernel.removeGroup(roles.directory());
+    private synchronized void removeIfEmpty(Cgroup parent) throws IOException {
+        if (parent.exists() && parent.children().isEmpty()) {
+            kernel.removeGroup(parent.directory());
         }
     }
 
-    private Cgroup roles(OwnCgroup hierarchy) {
-        return new Cgroup(kernel, hierarchy.unified(), hierarchy.directory().resolve(prefix + "-roles"));
+    private List<Cgroup> parents() {
+        return own.values().stream().distinct()
+                .flatMap(hierarchy -> Stream.of(parent(hierarchy, ROLES), parent(hierarchy, SANDBOXES))).toList();
+    }
+
+    private Cgroup parent(OwnCgroup hierarchy, String name) {
+        return new Cgroup(kernel, hierarchy.unified(), hierarchy.directory().resolve(prefix + name));
     }
 
     /** With v2 only a group without processes can hand a controller down. The machine's root, which has no type, is exempt. */

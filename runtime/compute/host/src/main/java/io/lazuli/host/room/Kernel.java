@@ -1,6 +1,7 @@
 package io.lazuli.host.room;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,8 +17,11 @@ interface Kernel {
     Kernel THIS = new Kernel() {
         @Override
         public String read(Path file) throws IOException {
-            // A process can have any bytes as its name.
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            // A file of /proc/sys answers only the first read, for which Files.readAllBytes asks one byte.
+            try (InputStream in = Files.newInputStream(file)) {
+                // A process can have any bytes as its name.
+                return new String(in.readNBytes(Integer.MAX_VALUE), StandardCharsets.UTF_8);
+            }
         }
 
         @Override
@@ -56,6 +60,15 @@ interface Kernel {
     };
 
     String read(Path file) throws IOException;
+
+    /** For a file that may be missing, or that of a process which may be gone or hidden. */
+    default String readOrEmpty(Path file) {
+        try {
+            return read(file);
+        } catch (IOException missing) {
+            return "";
+        }
+    }
 
     /** The file must exist. */
     void write(Path file, String value) throws IOException;

@@ -1,6 +1,5 @@
 package io.lazuli.host.room;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -63,7 +62,8 @@ record OwnCgroup(boolean unified, Path mount, Path directory) {
         return Arrays.asList(list.split(",", -1)).contains(controller.word());
     }
 
-    private static String unescape(String field) {
+    /** Of a path in {@code mountinfo}. */
+    static String unescape(String field) {
         return ESCAPE.matcher(field).replaceAll(
                 code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 8))));
     }
@@ -89,6 +89,11 @@ record OwnCgroup(boolean unified, Path mount, Path directory) {
         });
     }
 
+    /** The lowest limit of this group and of those above it. */
+    OptionalLong processLimit(Kernel kernel) {
+        return lowest(group -> Kernel.parse(text(kernel, group, "pids.max")));
+    }
+
     private OptionalLong lowest(Function<Path, OptionalLong> limit) {
         return Stream.iterate(directory, group -> group != null && group.startsWith(mount), Path::getParent).map(limit)
                 .flatMapToLong(OptionalLong::stream).min();
@@ -96,10 +101,6 @@ record OwnCgroup(boolean unified, Path mount, Path directory) {
 
     /** The root has no such files, nor has a group of v2 without the controller. */
     private static String text(Kernel kernel, Path group, String file) {
-        try {
-            return kernel.read(group.resolve(file)).strip();
-        } catch (IOException noLimit) {
-            return "";
-        }
+        return kernel.readOrEmpty(group.resolve(file)).strip();
     }
 }

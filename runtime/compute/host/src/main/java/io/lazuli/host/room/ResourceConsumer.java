@@ -2,9 +2,11 @@ package io.lazuli.host.room;
 
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.Resources;
+import io.lazuli.host.SandboxLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The memory and CPU usage and the limits of one program or role host. It is thread-safe. Its methods block, except
+ * The usage and the limits of one program, role host or build. It is thread-safe. Its methods block, except
  * {@link #use}.
  */
 public final class ResourceConsumer implements AutoCloseable {
@@ -53,6 +55,10 @@ public final class ResourceConsumer implements AutoCloseable {
     private Optional<String> overrun = Optional.empty();
     private String remedy = "raise 'resources.memory', or look for a leak";
     private boolean closed;
+    /** Present for a sandbox. */
+    private Optional<SandboxTmpfs> tmpfs = Optional.empty();
+    private String project = "";
+    private boolean needsPidsGroup;
 
     ResourceConsumer(NodeResources nodeResources, Kernel kernel, Cgroups cgroups, InstanceKey key, String name,
             Resources limits) {
@@ -69,6 +75,18 @@ public final class ResourceConsumer implements AutoCloseable {
     }
 
     /**
+     * Declares that its processes run in a sandbox, and returns the limits that this must be made with. To be called before
+     * {@link #enter}.
+     */
+    public synchronized SandboxLimits sandboxed(SandboxKind kind, String ofProject) {
+        SandboxLimits ofSandbox = nodeResources.limitsOf(kind, limits);
+        tmpfs = Optional.of(nodeResources.newTmpfs());
+        project = ofProject;
+        needsPidsGroup = ofSandbox.processes().isEmpty();
+        return ofSandbox;
+    }
+
+    /**
      * To be called once, while the processes wait and before any code of the role has run. So no child escapes.
      *
      * @param root the process that the node has started
@@ -77,7 +95,7 @@ public final class ResourceConsumer implements AutoCloseable {
     public synchronized void enter(ProcessHandle root, ProcessHandle code) {
         rootPid = root.pid();
         codePid = code.pid();
-        if (isLimited()) {
+        if (isLimited() || needsPidsGroup) {
             List<Long> pids = Stream.concat(Stream.of(root), root.descendants()).map(ProcessHandle::pid).toList();
             Map<Controller, String> refused = new EnumMap<>(Controller.class);
             for (Controller controller : Controller.values()) {
@@ -90,6 +108,9 @@ public final class ResourceConsumer implements AutoCloseable {
                 }
             }
             problems = refused;
+            if (needsPidsGroup) {
+                nodeResources.confineProcesses(name, isLimited(), pids).ifPresent(group -> groups.put(Controller.PIDS, group));
+            }
         }
         nodeResources.add(this);
     }
@@ -144,7 +165,7 @@ public final class ResourceConsumer implements AutoCloseable {
         return limit == 0 ? 0 : Math.max(limit, wanted);
     }
 
-    /** Why it was killed for its memory, in one line for people; empty if it was not. */
+    /** Why it was killed for its memory or its number of processes, in one line for people; empty if it was not. */
     public synchronized Optional<String> overrun() {
         Cgroup group = groups.get(Controller.MEMORY);
         try {
@@ -169,29 +190,77 @@ public final class ResourceConsumer implements AutoCloseable {
                 + " MiB; " + remedy;
     }
 
-    /** Takes a sample, and kills all its processes if it has overrun its memory. CPU is a mean over the window at least. */
-    synchronized void sample(List<ProcessStat> living, long nowNanos, Duration window) {
+    /**
+     * Takes a sample, and kills all its processes if it has overrun a limit. CPU is a mean over the window at least.
+     *
+     * @param rescan as for {@link SandboxTmpfs#measure}
+     */
+    synchronized void sample(List<ProcessStat> living, long nowNanos, Duration window, boolean rescan) {
         if (closed) {
             return;
         }
         processes = living;
-        long residentBytes = living.stream().mapToLong(process -> ProcessStat.residentBytes(kernel, process.pid())).sum();
+        // The root's children come first. They are the node's own, and see the mounts of the sandbox whatever its code does.
+        List<Long> pids = living.stream().sorted(Comparator.comparing(process -> process.parent() != rootPid))
+                .map(ProcessStat::pid).toList();
+        ProcessMemory resident =
+                pids.stream().map(pid -> ProcessMemory.resident(kernel, pid)).reduce(ProcessMemory.NONE, ProcessMemory::plus);
+        long tmpfsBytes = tmpfs.map(mounts -> mounts.measure(pids, rescan)).orElse(0L);
         CpuMark now = new CpuMark(living.stream().mapToLong(ProcessStat::cpuMillis).sum(), nowNanos);
         if (mark == null) {
             mark = now;
         } else if (nowNanos - mark.atNanos() >= window.toNanos()) {
             // The sum falls when a process ends for which none of the others waits.
             long spentNanos = Duration.ofMillis(Math.max(0, now.cpuMillis() - mark.cpuMillis())).toNanos();
-            use = Optional.of(new Use((int) (spentNanos * CORE / (nowNanos - mark.atNanos())), residentBytes));
+            use = Optional.of(new Use((int) (spentNanos * CORE / (nowNanos - mark.atNanos())), resident.leastBytesWith(tmpfsBytes)));
             mark = now;
         }
-        long limitBytes = (long) limits.memoryMib() << 20;
-        // Forked workers share most of their pages, so the cheap sum is only a suspicion.
-        if (overrun.isEmpty() && isWatched() && residentBytes > limitBytes
-                && living.stream().mapToLong(process -> ProcessStat.heldBytes(kernel, process.pid())).sum() > limitBytes) {
+        if (overrun.isEmpty() && isWatched() && exceedsMemory(pids, resident, tmpfsBytes)) {
             overrun = Optional.of(atLimit("the node"));
         }
+        if (overrun.isEmpty() && nodeResources.budget().isFarAboveLimit(sandboxedProcesses())) {
+            overrun = Optional.of("too many processes: the node killed it above its limit of "
+                    + nodeResources.budget().perSandbox() + " processes and threads; see lazuli.host.sandbox.max-processes");
+        }
         if (overrun().isPresent()) {
+            killAll();
+        }
+    }
+
+    /** Each sum is dearer and lower than the one before: forked workers share pages, and the files of a tmpfs may be mapped. */
+    private boolean exceedsMemory(List<Long> pids, ProcessMemory resident, long tmpfsBytes) {
+        long leftBytes = ((long) limits.memoryMib() << 20) - tmpfsBytes;
+        if (resident.bytes() <= leftBytes
+                || pids.stream().mapToLong(pid -> ProcessMemory.held(kernel, pid).bytes()).sum() <= leftBytes) {
+            return false;
+        }
+        if (tmpfsBytes == 0) {
+            return true;
+        }
+        // The files are measured again, because their pages may have been freed or copied to the heap meanwhile.
+        SandboxTmpfs mounts = tmpfs.orElseThrow();
+        long heldBytes = pids.stream().mapToLong(pid -> ProcessMemory.heldBytesBeside(kernel, pid, mounts.devices())).sum();
+        return heldBytes + Math.min(tmpfsBytes, mounts.measure(pids, false)) > (long) limits.memoryMib() << 20;
+    }
+
+    /** Its processes and threads at the last sample. They are 0 outside a sandbox. */
+    synchronized long sandboxedProcesses() {
+        return tmpfs.isEmpty() || closed ? 0 : processes.stream().mapToLong(ProcessStat::threads).sum();
+    }
+
+    synchronized String project() {
+        return project;
+    }
+
+    synchronized List<String> tmpfsPaths(TmpfsMount.Access access) {
+        return tmpfs.map(mounts -> mounts.paths(access)).orElse(List.of());
+    }
+
+    /** Ends it, so that other projects can still start processes. */
+    synchronized void killForNodesProcesses() {
+        if (!closed) {
+            overrun = overrun.or(() -> Optional.of("too many processes: the node had few left and killed it, because project "
+                    + project + " had the most; it had " + sandboxedProcesses() + " processes and threads"));
             killAll();
         }
     }
@@ -242,12 +311,14 @@ public final class ResourceConsumer implements AutoCloseable {
     /** What is left in its cgroups is killed. */
     @Override
     public void close() {
+        boolean hasGroups;
         synchronized (this) {
+            hasGroups = isLimited() || needsPidsGroup;
             closed = true;
             groups.clear();
         }
         nodeResources.remove(this);
-        if (isLimited()) {
+        if (hasGroups) {
             cgroups.remove(name);
         }
     }

@@ -2,6 +2,7 @@ package io.lazuli.host.sandbox;
 
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleEnvironment;
+import io.lazuli.host.SandboxLimits;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.network.NetworkNamespace;
 import java.io.IOException;
@@ -39,11 +40,14 @@ public final class Sandbox implements AutoCloseable {
 
     static final String PATH = "/usr/local/bin:/usr/bin:/bin";
 
+    /** For the node's own scripts. */
+    static final SandboxLimits TRIAL_LIMITS = new SandboxLimits(1 << 20, Optional.empty());
+
     private static final Logger LOG = LoggerFactory.getLogger(Sandbox.class);
     private static final Duration POLL = Duration.ofMillis(5);
     private static final int MAX_POLLS = 4_000;
 
-    private final List<String> bubblewrap;
+    private final Bubblewrap bubblewrap;
     private final List<String> filterPrefix;
     private final FileView view;
     private final Path runs;
@@ -53,8 +57,9 @@ public final class Sandbox implements AutoCloseable {
     private final List<Path> held = new ArrayList<>();
     private volatile Optional<ProcessHandle> init = Optional.empty();
     private volatile Optional<NetworkNamespace> network = Optional.empty();
+    private volatile SandboxLimits limits = TRIAL_LIMITS;
 
-    Sandbox(List<String> bubblewrap, List<String> filterPrefix, FileView view, Path runs, InstanceKey key) throws IOException {
+    Sandbox(Bubblewrap bubblewrap, List<String> filterPrefix, FileView view, Path runs, InstanceKey key) throws IOException {
         this.bubblewrap = bubblewrap;
         this.filterPrefix = filterPrefix;
         this.view = view;
@@ -75,6 +80,11 @@ public final class Sandbox implements AutoCloseable {
         network = Optional.of(namespace);
         view.replace(Path.of("/etc/resolv.conf"),
                 Files.writeString(own.resolve("resolv.conf"), namespace.resolverConfiguration()));
+    }
+
+    /** To be called before a process is built that runs code of a project. */
+    public void limit(SandboxLimits ofRun) {
+        limits = ofRun;
     }
 
     /** If it has its own network, the connections to the instance with this port go there. Any thread; it does not block. */
@@ -141,24 +151,22 @@ public final class Sandbox implements AutoCloseable {
      * @param mount runs outside of the sandbox, which so needs no capability and does not see the layers of an overlay
      */
     public ProcessBuilder builder(List<String> mount, Path directory, List<String> command) {
-        return builder(launcher(mount), view, List.of("--chdir", directory.toString()), command);
+        return builder(mount, List.of("--chdir", directory.toString()), command);
     }
 
     /** All inside is killed when the command ends, or the platform thread that has started it. */
     public ProcessBuilder builderBoundToThread(Path directory, List<String> command) {
-        return builder(launcher(List.of()), view, List.of("--die-with-parent", "--chdir", directory.toString()), command);
+        return builder(List.of(), List.of("--die-with-parent", "--chdir", directory.toString()), command);
     }
 
-    private List<String> launcher(List<String> mount) {
-        return Stream.concat(network.map(namespace -> namespace.prefix(mount)).orElse(mount).stream(), bubblewrap.stream())
-                .toList();
+    private ProcessBuilder builder(List<String> mount, List<String> options, List<String> command) {
+        return builder(bubblewrap.commandLine(network.map(namespace -> namespace.prefix(mount)).orElse(mount), limits,
+                Stream.concat(view.arguments().stream(), options.stream()).toList(), command));
     }
 
     /** The code can read the command line and the environment of pid 1. So both have nothing private. */
-    static ProcessBuilder builder(List<String> bubblewrap, FileView view, List<String> options, List<String> command) {
-        ProcessBuilder builder = new ProcessBuilder(
-                Stream.of(bubblewrap, view.arguments(), options, List.of("--remount-ro", "/", "--", "setsid"), command)
-                        .flatMap(List::stream).toList());
+    static ProcessBuilder builder(List<String> commandLine) {
+        ProcessBuilder builder = new ProcessBuilder(commandLine);
         builder.environment().clear();
         builder.environment().put("PATH", PATH);
         return builder;
@@ -189,6 +197,12 @@ public final class Sandbox implements AutoCloseable {
     /** The words that run the command after them under its seccomp filter. They keep all capabilities. Any thread. */
     public List<String> filterPrefix() {
         return filterPrefix;
+    }
+
+    /** The words that give the command after them its limit of processes. They are for use inside. Any thread. */
+    public List<String> limitPrefix() {
+        return limits.processes().map(limit -> List.of(SandboxLimits.PRLIMIT, "--nproc=" + limit.own(), "--"))
+                .orElse(List.of());
     }
 
     /** Kills all inside, without waiting. */

@@ -32,7 +32,7 @@ public final class Sandboxes {
     /** All are in bubblewrap 0.6. {@code /proc} is read-only because a node that runs as root owns the kernel's settings. */
     private static final List<String> OPTIONS = List.of(
             "--unshare-user", "--unshare-pid", "--unshare-ipc", "--unshare-cgroup-try", "--cap-drop", "ALL",
-            "--proc", "/proc", "--remount-ro", "/proc", "--dev", "/dev");
+            "--proc", "/proc", "--remount-ro", "/proc");
     /** From 0.8 on. In a user namespace of its own the code would have capabilities again. */
     private static final String NO_NESTING = "--disable-userns";
     /** The directory of a cloud that {@code lazuli up} has made has such nodes, and its CA. */
@@ -46,7 +46,7 @@ public final class Sandboxes {
     /** It is empty on a node that shares no port, and for an unknown processor. */
     private final Optional<ReusePortFilter> filter;
     /** How bubblewrap is called here; empty until a trial has succeeded. */
-    private volatile List<String> bubblewrap = List.of();
+    private volatile Optional<Bubblewrap> bubblewrap = Optional.empty();
     private volatile List<String> filterPrefix = List.of();
     private volatile String problem = "";
     /** Guarded by this object. */
@@ -70,7 +70,7 @@ public final class Sandboxes {
 
     /** Fails with a {@link StartFailure} unless sandboxes work. */
     public CompletionStage<Sandboxes> require() {
-        return !bubblewrap.isEmpty() ? CompletableFuture.completedStage(this) : tryOne().thenApply(found -> {
+        return bubblewrap.isPresent() ? CompletableFuture.completedStage(this) : tryOne().thenApply(found -> {
             note(found);
             if (!found.isEmpty()) {
                 throw new StartFailure(StartFailure.Kind.NO_SANDBOX, "the node cannot run a sandbox: " + found);
@@ -93,7 +93,7 @@ public final class Sandboxes {
             throw new IllegalStateException("no trial has succeeded");
         }
         storeFilter();
-        return new Sandbox(bubblewrap, filterPrefix, view(), data.resolve("host/instances"), key);
+        return new Sandbox(bubblewrap.get(), filterPrefix, view(), data.resolve("host/instances"), key);
     }
 
     /** Which files of the machine a sandbox would have. Blocks, and so does the result. */
@@ -132,9 +132,9 @@ public final class Sandboxes {
             storeFilter();
             String complaint = "";
             for (List<String> command : List.of(Stream.concat(plain.stream(), Stream.of(NO_NESTING)).toList(), plain)) {
-                complaint = complaintOf(command);
+                complaint = complaintOf(new Bubblewrap(command, false));
                 if (complaint.isEmpty()) {
-                    bubblewrap = bubblewrap.isEmpty() ? command : bubblewrap;
+                    bubblewrap = bubblewrap.isEmpty() ? Optional.of(withSizeIfTaken(command)) : bubblewrap;
                     note("");
                     return "";
                 }
@@ -148,14 +148,23 @@ public final class Sandboxes {
         }
     }
 
+    private Bubblewrap withSizeIfTaken(List<String> command) throws IOException, InterruptedException {
+        String complaint = complaintOf(new Bubblewrap(command, true));
+        if (!complaint.isEmpty()) {
+            LOG.info("The /dev/shm of sandboxes gets no size on this node, and is only measured: {}", complaint);
+        }
+        return new Bubblewrap(command, complaint.isEmpty());
+    }
+
     private void storeFilter() throws IOException {
         if (filter.isPresent()) {
             filter.get().store();
         }
     }
 
-    private String complaintOf(List<String> command) throws IOException, InterruptedException {
-        Process process = Sandbox.builder(command, view(), List.of(), List.of("/bin/sh", "-c", ":"))
+    private String complaintOf(Bubblewrap candidate) throws IOException, InterruptedException {
+        Process process = Sandbox.builder(
+                        candidate.commandLine(List.of(), Sandbox.TRIAL_LIMITS, view().arguments(), List.of("/bin/sh", "-c", ":")))
                 .redirectErrorStream(true).start();
         try {
             if (!process.waitFor(TRIAL_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {

@@ -19,6 +19,7 @@ import io.lazuli.host.ScaleRule;
 import io.lazuli.host.Sizing;
 import io.lazuli.host.Tenancy;
 import io.lazuli.host.packages.RoleJarBuilder;
+import io.lazuli.kernel.ids.UserNamespace;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
@@ -94,7 +95,10 @@ class ResourceLimitsTest extends AgentFixture {
 
         assertEquals(killedAt(cgroups, 48), await(KEY, status -> !status.lastError().isEmpty()).lastError());
         assertEquals(calm, await("shop/calm/0", status -> status.restartCount() == 0).pid());
-        assertEquals(cgroups.equals("on") ? "" : "memory is only watched: lazuli.host.room.cgroups is off", use().limitProblem());
+        String processes = sandbox && UserNamespace.isRoot() ? "; the number of processes in sandboxes is only watched:"
+                + " the node runs as root, and lazuli.host.room.cgroups is off" : "";
+        assertEquals(cgroups.equals("on") ? "" : "memory is only watched: lazuli.host.room.cgroups is off" + processes,
+                use().limitProblem());
     }
 
     @ParameterizedTest

@@ -48,6 +48,22 @@ class CgroupsTest {
     }
 
     @Test
+    void aSandboxWithoutResourcesHasItsLimitOfProcessesOutsideTheMemoryOfAllRoles() throws IOException {
+        kernel.start(201, ImitatedKernel.NODE, 201);
+        cgroups.confine(Controller.MEMORY, "shop.web-1", 64, List.of(PROGRAM));
+        cgroups.confine(Controller.PIDS, "shop.web-1", 100, List.of(PROGRAM));
+
+        Path group = cgroups.confineProcessesOnly("shop.free-2", 100, List.of(201L)).directory();
+
+        assertEquals(List.of("100", "67108864"), values(kernel.groupOf.get(PROGRAM), "pids.max", "memory.max"));
+        assertEquals(List.of("100"), values(kernel.groupOf.get(201L), "pids.max"));
+        assertEquals(List.of("3000", "max"), values(group.getParent(), "pids.max", "memory.max"));
+        assertEquals(List.of("max"), values(kernel.groupOf.get(ImitatedKernel.NODE), "pids.max"));
+        cgroups.remove("shop.free-2");
+        assertFalse(kernel.exists(group.getParent()));
+    }
+
+    @Test
     void aKillAtTheOwnLimitIsToldFromOneForALackAbove() throws IOException {
         Cgroup group = cgroups.confine(Controller.MEMORY, "shop.web-1", 64, List.of(PROGRAM));
         assertFalse(group.hasOomKill());
@@ -108,7 +124,7 @@ class CgroupsTest {
 
     private Cgroups node(String prefix) {
         OwnCgroup own = new OwnCgroup(true, ImitatedKernel.MOUNT, SERVICE);
-        return new Cgroups(kernel, Map.of(Controller.MEMORY, own, Controller.CPU, own), prefix, ImitatedKernel.NODE,
-                new NodeCapacity(1_024, 1_500), new MachineSize(2L << 30, 2_000));
+        return new Cgroups(kernel, Map.of(Controller.MEMORY, own, Controller.CPU, own, Controller.PIDS, own), prefix,
+                ImitatedKernel.NODE, new NodeCapacity(1_024, 1_500), new MachineSize(2L << 30, 2_000), 3_000);
     }
 }

@@ -24,13 +24,13 @@ final class ImitatedKernel implements Kernel {
 
     private static final Map<String, String> DEFAULTS = Map.of(
             "memory.max", "max", "memory.swap.max", "max", "memory.oom.group", "0", "memory.events", "oom 0\noom_kill 0\n",
-            "cpu.max", "max 100000", "cpu.weight", "100", "cgroup.type", "domain");
+            "cpu.max", "max 100000", "cpu.weight", "100", "pids.max", "max", "cgroup.type", "domain");
 
     /** What was written, or what a test has put there. */
     final Map<Path, String> files = new HashMap<>();
     /** With the controllers that each hands down. */
     final Map<Path, Set<String>> groups =
-            new TreeMap<>(Map.of(MOUNT, new TreeSet<>(Set.of("cpu", "memory")), SERVICE, new TreeSet<>()));
+            new TreeMap<>(Map.of(MOUNT, new TreeSet<>(Set.of("cpu", "memory", "pids")), SERVICE, new TreeSet<>()));
     final Map<Long, Path> groupOf = new TreeMap<>();
     final List<Path> reads = new ArrayList<>();
     boolean delegated = true;
@@ -42,7 +42,8 @@ final class ImitatedKernel implements Kernel {
     /** In the group of its parent. */
     void start(long pid, long parent, long session) {
         groupOf.put(pid, groupOf.getOrDefault(parent, SERVICE));
-        files.put(Path.of("/proc/" + pid + "/stat"), pid + " (a) b) S " + parent + " 0 " + session + " 0 0 0 0 0 0 0 1 2 3 4 20");
+        files.put(Path.of("/proc/" + pid + "/stat"),
+                pid + " (a) b) S " + parent + " 0 " + session + " 0 0 0 0 0 0 0 1 2 3 4 20 0 3");
     }
 
     @Override

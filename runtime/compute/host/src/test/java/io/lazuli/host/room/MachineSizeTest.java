@@ -77,7 +77,7 @@ class MachineSizeTest {
         for (int round = 0; round < 2_000; round++) {
             OwnCgroup.find(Controller.MEMORY, damaged(V1_GROUPS, random), damaged(V1_MOUNTS, random))
                     .ifPresent(own -> assertTrue(own.directory().startsWith(own.mount()), own.toString()));
-            ProcessStat.parse(7, damaged("7 (a) b) S 1 7 7 0 -1 0 0 0 0 0 1 2 3 4 20 0", random))
+            ProcessStat.parse(7, damaged("7 (a) b) S 1 7 7 0 -1 0 0 0 0 0 1 2 3 4 20 0 1 0", random))
                     .ifPresent(process -> assertTrue(process.cpuMillis() >= 0, process.toString()));
         }
     }
@@ -95,6 +95,6 @@ class MachineSizeTest {
     }
 
     private static ResourceSettings settings(OptionalInt told, long storageCacheBytes) {
-        return new ResourceSettings(told, told, true, 1_000, storageCacheBytes);
+        return new ResourceSettings(told, told, true, 1_000, storageCacheBytes, 4_096);
     }
 }

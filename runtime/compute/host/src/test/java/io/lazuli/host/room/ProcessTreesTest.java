@@ -25,7 +25,7 @@ class ProcessTreesTest {
         kernel.kill(300);
         kernel.start(20, 1, 20);
         assertEquals(List.of(20L, 200L, 201L), pids(200, Set.of(200L)));
-        assertEquals(new ProcessStat(20, 1, 20, 100), trees.look(Set.of(200L)).get(200L).getFirst());
+        assertEquals(new ProcessStat(20, 1, 20, 100, 3), trees.look(Set.of(200L)).get(200L).getFirst());
     }
 
     @Test
