@@ -3,6 +3,7 @@ package io.lazuli.builder.control;
 import io.lazuli.api.ApiJson;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.ReservedPool;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.store.CommitLoop;
 import io.lazuli.storage.store.ReadPoint;
@@ -84,11 +85,12 @@ final class BuildCatalog {
     }
 
     /** Adds a build as {@link BuildQueue#admit} says, or returns the one that the same request has added. */
-    BuildRecord add(BuildRecord.Origin origin, BuildSpec spec, int highestNumber, QueueSettings settings) {
+    BuildRecord add(BuildRecord.Origin origin, BuildSpec spec, int highestNumber, QueueSettings settings, Set<String> sharing) {
         return update(change -> {
             List<BuildRecord> ofProject = list(RECORD + origin.project() + "|", build -> true);
             return ofProject.stream().filter(build -> isSameRequest(build.origin(), origin)).findAny().orElseGet(() -> {
-                BuildQueue.Admission admission = BuildQueue.admit(origin, highestNumber, ofProject, unfinished(), settings);
+                BuildQueue.Admission admission =
+                        BuildQueue.admit(origin, highestNumber, ofProject, unfinished(), settings, sharing);
                 admission.superseded().forEach(change::save);
                 admission.dropped().forEach(change::drop);
                 change.put(SPEC + origin.id(), spec);
@@ -126,9 +128,9 @@ final class BuildCatalog {
     }
 
     /** Gives the node the build that {@link BuildQueue#next} chooses. */
-    Optional<BuildRecord> take(String node, Set<String> overdue) {
-        return update(change ->
-                BuildQueue.next(node, unfinished(), overdue).map(build -> change.save(build.running(node, clock.epochMillis()))));
+    Optional<BuildRecord> take(String node, ReservedPool slots, Set<String> overdue) {
+        return update(change -> BuildQueue.next(node, slots, unfinished(), overdue)
+                .map(build -> change.save(build.running(node, clock.epochMillis()))));
     }
 
     /** Deletes builds, also unfinished ones, and tells whether there were any. If not, nothing is written. */

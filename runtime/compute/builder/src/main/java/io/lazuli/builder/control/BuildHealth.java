@@ -8,12 +8,15 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.service.Samples;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The metrics of builds, and the troubles that the status and the doctor show. Methods block. */
-record BuildHealth(BuildCatalog catalog, Function<String, CompletionStage<FabricService.NameState>> names, Clock clock) {
+record BuildHealth(BuildCatalog catalog, Function<String, CompletionStage<FabricService.NameState>> names,
+        Supplier<Set<String>> sharing, Clock clock) {
 
     static final Duration LONG_WAIT = Duration.ofMinutes(10);
 
@@ -36,7 +39,7 @@ record BuildHealth(BuildCatalog catalog, Function<String, CompletionStage<Fabric
         List<BuildRecord> unfinished = catalog.unfinished();
         return unfinished.stream().filter(build -> waitOf(build).compareTo(LONG_WAIT) >= 0)
                 .filter(build -> BuildMonitor.obsolescence(build, Blocking.await(names.apply(build.deployment()))).isEmpty())
-                .map(build -> trouble(build, BuildQueue.obstacle(build, unfinished))).toList();
+                .map(build -> trouble(build, BuildQueue.obstacle(build, unfinished, sharing))).toList();
     }
 
     private static TroubleApi.Trouble trouble(BuildRecord build, String obstacle) {

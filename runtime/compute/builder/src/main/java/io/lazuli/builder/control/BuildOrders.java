@@ -19,13 +19,15 @@ import io.lazuli.service.usage.Owner;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Checks the order for a build and the rights that it needs, and adds the build. */
 record BuildOrders(BuildCatalog catalog, FabricService fabric, StoredProjects projects, QueueSettings settings,
-        String homeAccount, Clock clock) {
+        Supplier<Set<String>> sharing, String homeAccount, Clock clock) {
 
     private static final Pattern COMMIT = Pattern.compile("([0-9a-f]{7,64}(-dirty)?)?");
     private static final int MAX_PATH_CHARS = 1_024;
@@ -44,7 +46,8 @@ record BuildOrders(BuildCatalog catalog, FabricService fabric, StoredProjects pr
         BuildRecord.Origin origin = new BuildRecord.Origin(id, project.name(), name, call.caller().principal(),
                 order.requestId().isEmpty() ? id : order.requestId(), order.commit(), clock.epochMillis(),
                 maxRunning(project.quotas()), payer(name, inputs, project).toString(), baseline);
-        BuildRecord build = catalog.add(origin, spec(order, inputs, operatesProject), inputs.highestBuild(), settings);
+        BuildRecord build =
+                catalog.add(origin, spec(order, inputs, operatesProject), inputs.highestBuild(), settings, sharing.get());
         dropIfRemoved(project, build);
         return build;
     }

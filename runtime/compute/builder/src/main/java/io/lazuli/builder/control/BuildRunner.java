@@ -1,6 +1,7 @@
 package io.lazuli.builder.control;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.ReservedPool;
 import io.lazuli.kernel.wire.WireMessage;
 import java.time.Duration;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -82,11 +84,14 @@ final class BuildRunner extends AbstractBehavior<BuildRunner.Command> {
         void stop();
     }
 
-    record Needs(String node, int slots, BuildCatalog catalog, Machine machine, Clock clock) {}
+    /** @param sharing as {@link SharingProjects} */
+    record Needs(String node, int slots, Supplier<Set<String>> sharing, BuildCatalog catalog, Machine machine, Clock clock) {}
 
     private final Needs needs;
     private final TimerScheduler<Command> timers;
     private final Map<String, Execution> running = new HashMap<>();
+    /** The projects of those. A build keeps its slot until its processes are gone, also if the catalog says it has ended. */
+    private final Map<String, String> projectsById = new HashMap<>();
     private final Map<String, Long> queuedSinceNanos = new HashMap<>();
     private boolean polling;
     private boolean pollAgain;
@@ -121,6 +126,7 @@ final class BuildRunner extends AbstractBehavior<BuildRunner.Command> {
             case Polled polled -> follow(polled);
             case Ended ended -> {
                 running.remove(ended.id());
+                projectsById.remove(ended.id());
                 poll();
             }
             case Signal.POLL -> poll();
@@ -137,7 +143,7 @@ final class BuildRunner extends AbstractBehavior<BuildRunner.Command> {
             return;
         }
         polling = true;
-        Set<String> own = Set.copyOf(running.keySet());
+        Map<String, String> own = Map.copyOf(projectsById);
         Set<String> overdue = queuedSinceNanos.keySet().stream()
                 .filter(id -> needs.clock().nanos() - queuedSinceNanos.get(id) >= HEAD_START.toNanos())
                 .collect(Collectors.toSet());
@@ -151,13 +157,16 @@ final class BuildRunner extends AbstractBehavior<BuildRunner.Command> {
     }
 
     /** Runs outside the actor. Only a poll starts a build, so one that is not among {@code own} does not run. */
-    private static Polled read(Needs needs, Set<String> own, Set<String> overdue) {
+    private static Polled read(Needs needs, Map<String, String> own, Set<String> overdue) {
         List<BuildRecord> unfinished = needs.catalog().unfinished();
-        unfinished.stream().filter(build -> build.runsOn(needs.node()) && !own.contains(build.id())).forEach(build ->
+        unfinished.stream().filter(build -> build.runsOn(needs.node()) && !own.containsKey(build.id())).forEach(build ->
                 needs.catalog().end(build, BuildState.LOST, needs.node() + " was restarted or cut off; deploy again"));
-        boolean takes = own.size() < needs.slots() && BuildQueue.next(needs.node(), unfinished, overdue).isPresent()
-                && needs.machine().acceptsBuilds();
-        return new Polled(unfinished, takes ? needs.catalog().take(needs.node(), overdue) : Optional.empty());
+        if (own.size() >= needs.slots() || unfinished.stream().noneMatch(build -> build.candidates().contains(needs.node()))) {
+            return new Polled(unfinished, Optional.empty());
+        }
+        ReservedPool slots = BuildQueue.pool(needs.slots(), own.values(), needs.sharing().get());
+        boolean takes = BuildQueue.next(needs.node(), slots, unfinished, overdue).isPresent() && needs.machine().acceptsBuilds();
+        return new Polled(unfinished, takes ? needs.catalog().take(needs.node(), slots, overdue) : Optional.empty());
     }
 
     private void follow(Polled polled) {
@@ -186,6 +195,7 @@ final class BuildRunner extends AbstractBehavior<BuildRunner.Command> {
     private void start(BuildRecord build) {
         Execution execution = needs.machine().start(build);
         running.put(build.id(), execution);
+        projectsById.put(build.id(), build.project());
         getContext().pipeToSelf(execution.ended(), (done, failure) -> new Ended(build.id()));
         pollAgain = true;
         flush();

@@ -86,11 +86,15 @@ public final class BuildService implements Service {
             node.provide(BuildResults.class,
                     (call, name, number, digest) -> BuildRoutes.inBackground(() -> lookup.resultFor(call, name, number, digest)));
             node.provide(ToolchainService.NodeVersions.class, this::nodeVersions);
-            BuildOrders orders = new BuildOrders(
-                    catalog, fabric, projects, settings, node.require(ConfiguredAccounts.class).home().account(), node.clock());
+            BuildOrders orders = new BuildOrders(catalog, fabric, projects, settings, sharing(),
+                    node.require(ConfiguredAccounts.class).home().account(), node.clock());
             node.routes(new BuildRoutes(new CloudBuilds(catalog, lookup, orders,
                     new SourceIntake(catalog, sources, runners, toolchains, projects), logs, runners, node.formatLevel(),
-                    new ClusterMembers(node.system()), node.machineClock()))::addTo);
+                    new ClusterMembers(node.system()), sharing(), node.machineClock()))::addTo);
+        }
+
+        private SharingProjects sharing() {
+            return new SharingProjects(projects::read, fabric::holdings);
         }
 
         private CompletionStage<List<ToolchainApi.OnNode>> nodeVersions() {
@@ -112,7 +116,7 @@ public final class BuildService implements Service {
                     settings.maxWaitMillis());
             node.repeat(new Periodic.OnLeader("build-monitor", BuildMonitor.INTERVAL, FormatLevel.BUILDS,
                     () -> monitor.run(node.machineClock().nanos()), monitor::resign));
-            BuildHealth health = new BuildHealth(catalog, fabric::nameState, node.clock());
+            BuildHealth health = new BuildHealth(catalog, fabric::nameState, sharing(), node.clock());
             node.metrics("builds", samples -> health.sample(samples, node.leadsStore()));
             node.provide(Hooks.TroubleSource.class,
                     new Hooks.TroubleSource("builds", () -> BuildRoutes.inBackground(health::troubles)));
@@ -125,8 +129,8 @@ public final class BuildService implements Service {
             BuildMachine machine = new BuildMachine(name, settings.maxPerNode(), executor,
                     () -> Blocking.await(Asking.ask(agent.actor(), NodeAgentProtocol.Report::new, ASK_TIMEOUT, node.system())),
                     build -> execute(build, executor));
-            ActorRef<BuildRunner.Command> runner = node.spawn(BuildRunner.create(
-                    new BuildRunner.Needs(name, settings.maxPerNode(), catalog, machine, node.machineClock())), "build-runner");
+            ActorRef<BuildRunner.Command> runner = node.spawn(BuildRunner.create(new BuildRunner.Needs(
+                    name, settings.maxPerNode(), sharing(), catalog, machine, node.machineClock())), "build-runner");
             node.onStop(StopStage.HAND_OVER, () -> !node.stopsByPlan() ? CompletableFuture.completedStage(null)
                     : Asking.ask(runner, BuildRunner.Leave::new, ASK_TIMEOUT, node.system()));
         }

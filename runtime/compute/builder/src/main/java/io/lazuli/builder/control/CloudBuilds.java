@@ -14,8 +14,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -25,7 +27,8 @@ import java.util.stream.Stream;
  * @param members tell whether the cloud is about to reach the level
  */
 record CloudBuilds(BuildCatalog catalog, BuildLookup lookup, BuildOrders orders, SourceIntake intake, BuildLogStore logs,
-        BuildRunners runners, FormatLevel level, ClusterMembers members, Clock clock) implements BuildRoutes.Handlers {
+        BuildRunners runners, FormatLevel level, ClusterMembers members, Supplier<Set<String>> sharing, Clock clock)
+        implements BuildRoutes.Handlers {
 
     private static final int MAX_LISTED = 500;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
@@ -43,7 +46,9 @@ record CloudBuilds(BuildCatalog catalog, BuildLookup lookup, BuildOrders orders,
 
     private BuildApi.Builds listOf(List<BuildRecord> builds) {
         List<BuildRecord> unfinished = catalog.unfinished();
-        return new BuildApi.Builds(builds.stream().map(build -> reply(build, () -> unfinished, null, null)).toList(),
+        Set<String> projects = builds.stream().anyMatch(build -> build.state() == BuildState.QUEUED) ? sharing.get() : Set.of();
+        Function<BuildRecord, String> obstacles = queued -> BuildQueue.obstacle(queued, unfinished, () -> projects);
+        return new BuildApi.Builds(builds.stream().map(build -> reply(build, obstacles, null, null)).toList(),
                 level.hasReached(FormatLevel.BUILDS) || members.allUnderstand(FormatLevel.BUILDS));
     }
 
@@ -61,7 +66,7 @@ record CloudBuilds(BuildCatalog catalog, BuildLookup lookup, BuildOrders orders,
                 .filter(name -> !name.isEmpty()).distinct().toList();
         audit(call, build, (build.origin().commit().isEmpty() ? "" : " of commit " + build.origin().commit())
                 + (secrets.isEmpty() ? "" : " with the secrets " + String.join(", ", secrets)));
-        return reply(build, catalog::unfinished, null, null);
+        return reply(build, this::obstacle, null, null);
     }
 
     /** The source runs with the secrets and rights of the starter, so nobody else may send it. */
@@ -73,7 +78,7 @@ record CloudBuilds(BuildCatalog catalog, BuildLookup lookup, BuildOrders orders,
             throw new ApiException(403, "Forbidden", "only whoever has started " + build + " can send its source");
         }
         intake.accept(build, file);
-        return reply(lookup.current(build), catalog::unfinished, null, null);
+        return reply(lookup.current(build), this::obstacle, null, null);
     }
 
     /** A node stores the last lines before the end. So the state is read first, and the log then lacks nothing. */
@@ -88,7 +93,7 @@ record CloudBuilds(BuildCatalog catalog, BuildLookup lookup, BuildOrders orders,
             build = lookup.current(first);
             log = logs.read(build, request.offset());
         }
-        return reply(build, catalog::unfinished, log, build.state() != BuildState.SUCCEEDED ? null
+        return reply(build, this::obstacle, log, build.state() != BuildState.SUCCEEDED ? null
                 : catalog.product(build).map(CloudBuilds::result).orElse(null));
     }
 
@@ -98,7 +103,11 @@ record CloudBuilds(BuildCatalog catalog, BuildLookup lookup, BuildOrders orders,
         audit(call, build, "");
         catalog.stop(build, call.caller().principal() + " has stopped it");
         runners.wake();
-        return reply(lookup.current(build), catalog::unfinished, null, null);
+        return reply(lookup.current(build), this::obstacle, null, null);
+    }
+
+    private String obstacle(BuildRecord queued) {
+        return BuildQueue.obstacle(queued, catalog.unfinished(), sharing);
     }
 
     private static void audit(Call call, BuildRecord build, String detail) {
@@ -107,11 +116,11 @@ record CloudBuilds(BuildCatalog catalog, BuildLookup lookup, BuildOrders orders,
     }
 
     private static BuildApi.Build reply(
-            BuildRecord build, Supplier<List<BuildRecord>> unfinished, BuildApi.Log log, BuildApi.Result result) {
+            BuildRecord build, Function<BuildRecord, String> obstacles, BuildApi.Log log, BuildApi.Result result) {
         BuildRecord.Origin origin = build.origin();
         boolean started = !build.node().isEmpty();
         return new BuildApi.Build(build.deployment(), build.project(), build.number(), build.state().word(),
-                build.state() == BuildState.QUEUED ? BuildQueue.obstacle(build, unfinished.get()) : build.reason(),
+                build.state() == BuildState.QUEUED ? obstacles.apply(build) : build.reason(),
                 build.recipe(), origin.commit(), origin.principal(), started ? build.node() : null, origin.createdAtMillis(),
                 started ? build.startedAtMillis() : null, build.state().isEnd() ? build.endedAtMillis() : null, log, result);
     }

@@ -1,5 +1,6 @@
 package io.lazuli.builder.control;
 
+import static io.lazuli.builder.control.CatalogFixture.FREE_SLOT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,11 +8,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
+import io.lazuli.fabric.api.Holding;
+import io.lazuli.fabric.api.Quotas;
+import io.lazuli.fabric.project.ProjectEntry;
+import io.lazuli.fabric.project.ProjectTable;
+import io.lazuli.host.Tenancy;
 import io.lazuli.storage.store.StoreUnavailableException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -32,7 +41,8 @@ class BuildCatalogTest {
     }
 
     private BuildRecord start(String principal) {
-        return catalog.add(cloud.origin("red", "shop", principal, "same"), CatalogFixture.SPEC, 57, CatalogFixture.SETTINGS);
+        return catalog.add(cloud.origin("red", "shop", principal, "same"), CatalogFixture.SPEC, 57, CatalogFixture.SETTINGS,
+                Set.of());
     }
 
     @Test
@@ -79,20 +89,49 @@ class BuildCatalogTest {
         Stream.of("a", "b", "c").forEach(name -> cloud.queue("red", name, "one"));
         cloud.queue("blue", "d", "one");
 
-        assertEquals(List.of("a", "d", "b"), Stream.generate(() -> catalog.take("one", Set.of())).limit(4)
+        assertEquals(List.of("a", "d", "b"), Stream.generate(() -> catalog.take("one", FREE_SLOT, Set.of())).limit(4)
                 .flatMap(Optional::stream).map(BuildRecord::deployment).toList());
         assertEquals("its project runs as many builds as it may (2)",
-                BuildQueue.obstacle(catalog.of("red", "c").getFirst(), catalog.unfinished()));
+                BuildQueue.obstacle(catalog.of("red", "c").getFirst(), catalog.unfinished(), cloud::sharing));
+    }
+
+    @Test
+    void uploadsThatNeverEndLeaveEachOtherProjectItsPartOfTheQueue() {
+        cloud.sharing().addAll(Set.of("red", "blue", "green", "black"));
+        Stream.of("a", "b", "c").forEach(name -> cloud.start("red", name));
+        cloud.start("blue", "d");
+
+        ApiException refusal = assertThrows(ApiException.class, () -> cloud.start("blue", "e"));
+
+        assertEquals(503, refusal.status());
+        assertTrue(refusal.getMessage().contains("reserved for other projects"), refusal.getMessage());
+        assertEquals(2, cloud.start("red", "a").number());
+        assertEquals(BuildState.RUNNING, cloud.run("green", "f", "one").state());
+    }
+
+    @Test
+    void theDefaultProjectHasAReserveOnlyWithADeploymentOrInDoubt() {
+        ProjectTable table = ProjectTable.INITIAL.added(ProjectEntry.open("red", "red", true, Quotas.NONE, 1));
+        Holding site = new Holding("site", Tenancy.DEFAULT, Holding.ClaimState.DEPLOYED, 1, 0, false);
+
+        assertEquals(Set.of(), sharing(ProjectTable.INITIAL, new CompletableFuture<>()));
+        assertEquals(Set.of("red"), sharing(table, CompletableFuture.completedStage(List.of())));
+        assertEquals(Set.of("red", "default"), sharing(table, CompletableFuture.completedStage(List.of(site))));
+        assertEquals(Set.of("red", "default"), sharing(table, CompletableFuture.failedStage(new TimeoutException())));
+    }
+
+    private static Set<String> sharing(ProjectTable table, CompletionStage<List<Holding>> holdings) {
+        return new SharingProjects(() -> CompletableFuture.completedStage(table), () -> holdings).get();
     }
 
     @Test
     void theBestNodeHasAHeadStartAndOnlyOneNodeGetsABuild() {
         Set<String> overdue = Set.of(cloud.queue("red", "shop", "best", "next").id());
 
-        assertEquals(Optional.empty(), catalog.take("next", Set.of()));
-        assertEquals(Optional.empty(), catalog.take("unable", overdue));
-        assertTrue(catalog.take("next", overdue).isPresent());
-        assertEquals(Optional.empty(), catalog.take("best", overdue));
+        assertEquals(Optional.empty(), catalog.take("next", FREE_SLOT, Set.of()));
+        assertEquals(Optional.empty(), catalog.take("unable", FREE_SLOT, overdue));
+        assertTrue(catalog.take("next", FREE_SLOT, overdue).isPresent());
+        assertEquals(Optional.empty(), catalog.take("best", FREE_SLOT, overdue));
     }
 
     @Test
@@ -103,8 +142,8 @@ class BuildCatalogTest {
 
         List<BuildRecord> many = IntStream.range(0, BuildQueue.KEPT_PER_PROJECT).mapToObj(name ->
                 BuildRecord.uploading(cloud.origin("red", "n" + name, "", ""), 1).ended(BuildState.FAILED, "", 0)).toList();
-        assertEquals(many.subList(0, 1),
-                BuildQueue.admit(cloud.origin("red", "new", "", ""), 0, many, List.of(), CatalogFixture.SETTINGS).dropped());
+        assertEquals(many.subList(0, 1), BuildQueue.admit(
+                cloud.origin("red", "new", "", ""), 0, many, List.of(), CatalogFixture.SETTINGS, Set.of()).dropped());
     }
 
     @Test

@@ -96,7 +96,7 @@ class BuildMonitorTest {
 
     @Test
     void aLongWaitIsATroubleOfItsOwnProjectOnly() {
-        BuildHealth health = new BuildHealth(cloud.catalog(), this::nameState, cloud.clock());
+        BuildHealth health = new BuildHealth(cloud.catalog(), this::nameState, cloud::sharing, cloud.clock());
         cloud.run("red", "a", "up");
         cloud.queue("red", "b", "up");
         cloud.queue("blue", "c", "up");

@@ -1,6 +1,7 @@
 package io.lazuli.builder.control;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.builder.work.BuildOutcome;
@@ -9,6 +10,7 @@ import io.lazuli.kernel.Blocking;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -29,10 +31,11 @@ class BuildRunnerTest implements BuildRunner.Machine {
     private final CatalogFixture cloud = new CatalogFixture();
     private final BuildLogStore logs = new BuildLogStore(cloud.store(), "one");
     private final BlockingQueue<Started> started = new LinkedBlockingQueue<>();
+    private final Semaphore polls = new Semaphore(0);
     private final Semaphore refusals = new Semaphore(0);
-    private final ActorRef<BuildRunner.Command> runner =
-            KIT.spawn(BuildRunner.create(new BuildRunner.Needs("one", 1, cloud.catalog(), this, cloud.clock())));
+    private final ActorRef<BuildRunner.Command> runner = runnerWith(1);
     private volatile boolean full;
+    private volatile boolean ignoresStops;
 
     @AfterAll
     static void close() {
@@ -89,8 +92,58 @@ class BuildRunnerTest implements BuildRunner.Machine {
         assertEquals("a", wakeAndTake().name());
     }
 
+    @Test
+    void aProjectThatFillsTheQueueLeavesAnotherItsSlotOnTheOnlyNode() throws InterruptedException {
+        cloud.sharing().addAll(Set.of("red", "blue"));
+        ActorRef<BuildRunner.Command> withTwo = runnerWith(2);
+        cloud.queue("red", "a", "one");
+        BuildRecord second = cloud.queue("red", "b", "one");
+        Started first = wakeAndTake(withTwo);
+        polls.acquire(2);
+
+        assertTrue(BuildQueue.obstacle(cloud.now(second), cloud.catalog().unfinished(), cloud::sharing)
+                .endsWith("reserved for other projects"));
+        cloud.queue("blue", "c", "one");
+        assertEquals("c", wakeAndTake(withTwo).name());
+        first.outcome().complete(new BuildOutcome.Succeeded<>(CatalogFixture.PRODUCT));
+        assertEquals("b", started.take().name());
+    }
+
+    @Test
+    void aSupersededBuildCountsForItsProjectUntilItsProcessesAreGone() throws InterruptedException {
+        cloud.sharing().addAll(Set.of("red", "blue"));
+        ignoresStops = true;
+        ActorRef<BuildRunner.Command> withTwo = runnerWith(2);
+        cloud.queue("red", "a", "one");
+        wakeAndTake(withTwo);
+        cloud.queue("red", "a", "one");
+        cloud.queue("blue", "c", "one");
+
+        assertEquals("c", wakeAndTake(withTwo).name());
+    }
+
+    @Test
+    void theOnlyProjectGetsAllSlots() throws InterruptedException {
+        cloud.sharing().add("red");
+        cloud.queue("red", "a", "one");
+        cloud.queue("red", "b", "one");
+
+        assertEquals(List.of("a", "b"), List.of(wakeAndTake(runnerWith(2)).name(), started.take().name()));
+    }
+
+    private ActorRef<BuildRunner.Command> runnerWith(int slots) {
+        return KIT.spawn(BuildRunner.create(new BuildRunner.Needs("one", slots, () -> {
+            polls.release();
+            return cloud.sharing();
+        }, cloud.catalog(), this, cloud.clock())));
+    }
+
     private Started wakeAndTake() throws InterruptedException {
-        runner.tell(new BuildRunner.Wake(KIT.system().ignoreRef()));
+        return wakeAndTake(runner);
+    }
+
+    private Started wakeAndTake(ActorRef<BuildRunner.Command> woken) throws InterruptedException {
+        woken.tell(new BuildRunner.Wake(KIT.system().ignoreRef()));
         return started.take();
     }
 
@@ -110,7 +163,9 @@ class BuildRunnerTest implements BuildRunner.Machine {
     public BuildRunner.Execution start(BuildRecord build) {
         CompletableFuture<BuildOutcome<BuildProduct>> outcome = new CompletableFuture<>();
         BuildExecution execution = new BuildExecution(build, cloud.catalog(), logs, () -> { }, (same, lines, stop) -> {
-            stop.thenRun(() -> outcome.complete(new BuildOutcome.Stopped<>()));
+            if (!ignoresStops) {
+                stop.thenRun(() -> outcome.complete(new BuildOutcome.Stopped<>()));
+            }
             return outcome.whenComplete((ended, failure) -> lines.accept("last line")).join();
         });
         started.add(new Started(build.deployment(), outcome, execution));

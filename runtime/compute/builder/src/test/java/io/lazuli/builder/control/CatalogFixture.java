@@ -1,11 +1,13 @@
 package io.lazuli.builder.control;
 
 import io.lazuli.kernel.ManualClock;
+import io.lazuli.kernel.ReservedPool;
 import io.lazuli.storage.store.MemoryRowStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** A catalog in memory, in which a project runs two builds at a time and has three unfinished ones. */
@@ -14,11 +16,18 @@ final class CatalogFixture {
     static final QueueSettings SETTINGS = new QueueSettings(1, 2, 5, 3, 600_000, 1_000);
     static final BuildSpec SPEC = new BuildSpec("make", List.of(), Map.of(), Map.of(), false, "", true);
     static final BuildProduct PRODUCT = new BuildProduct("ab", List.of(), Map.of());
+    static final ReservedPool FREE_SLOT = new ReservedPool(1, Map.of());
     static final long DEPLOYED_AT_MILLIS = 7;
 
     private final MemoryRowStore store = new MemoryRowStore();
+    private final Set<String> sharing = ConcurrentHashMap.newKeySet();
     private final ManualClock clock = new ManualClock(1_000_000);
     private final BuildCatalog catalog = new BuildCatalog(store, clock);
+
+    /** The projects that have a reserve. */
+    Set<String> sharing() {
+        return sharing;
+    }
 
     MemoryRowStore store() {
         return store;
@@ -39,7 +48,7 @@ final class CatalogFixture {
     }
 
     BuildRecord start(String project, String name) {
-        return catalog.add(origin(project, name, "admin", UUID.randomUUID().toString()), SPEC, 0, SETTINGS);
+        return catalog.add(origin(project, name, "admin", UUID.randomUUID().toString()), SPEC, 0, SETTINGS, sharing);
     }
 
     BuildRecord queue(String project, String name, String... nodes) {
@@ -50,7 +59,7 @@ final class CatalogFixture {
 
     BuildRecord run(String project, String name, String node) {
         queue(project, name, node);
-        return catalog.take(node, Set.of()).orElseThrow();
+        return catalog.take(node, FREE_SLOT, Set.of()).orElseThrow();
     }
 
     BuildRecord now(BuildRecord build) {
