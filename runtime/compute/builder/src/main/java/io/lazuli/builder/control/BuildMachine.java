@@ -3,7 +3,6 @@ package io.lazuli.builder.control;
 import io.lazuli.builder.docker.Buildah;
 import io.lazuli.builder.work.BuildExecutor;
 import io.lazuli.host.NodeReport;
-import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.packing.recipe.Language;
 import java.util.List;
@@ -39,7 +38,7 @@ record BuildMachine(String node, int slots, BuildExecutor executor, Supplier<Nod
 
     @Override
     public boolean acceptsBuilds() {
-        return closure().or(() -> executor.problem(Tenancy.DEFAULT, false)).isEmpty();
+        return closure().or(executor::diskProblem).isEmpty();
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -102,17 +103,27 @@ final class BuildCaches {
         return Files.isDirectory(root);
     }
 
-    /** @param lackingBytes how much more of the disk shall be free */
-    synchronized void evict(long lackingBytes) throws IOException {
-        List<Path> all = DurableFiles.list(root);
+    /** The projects that have a cache. */
+    Set<String> projects() throws IOException {
+        return list().stream().map(BuildCacheName::projectOf).collect(Collectors.toSet());
+    }
+
+    private List<Path> list() throws IOException {
+        return exist() ? DurableFiles.list(root) : List.of();
+    }
+
+    /** Discards the caches that {@link CacheStamp#toEvict} chooses, and returns its choice, which may have builds too. */
+    synchronized Set<Path> evict(List<DiskHolder<Path>> builds, long lackingBytes) throws IOException {
+        List<Path> all = list();
         Map<Path, CacheStamp> stamps = new HashMap<>();
         all.forEach(cache -> stampOf(cache).ifPresent(stamp -> stamps.put(cache, stamp)));
-        Set<Path> evicted = CacheStamp.toEvict(stamps, limits, lackingBytes, clock.epochMillis());
+        Set<Path> evicted = CacheStamp.toEvict(stamps, BuildCacheName::projectOf, builds, limits, lackingBytes, clock.epochMillis());
         for (Path cache : all) {
             if (!stamps.containsKey(cache) || evicted.contains(cache)) {
                 directories.discard(cache);
             }
         }
+        return evicted;
     }
 
     /** It is empty for a cache that is missing or cannot be trusted. */

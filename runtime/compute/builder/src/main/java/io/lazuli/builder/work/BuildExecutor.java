@@ -27,7 +27,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -47,17 +46,17 @@ public final class BuildExecutor {
 
     private final BuildLimits limits;
     private final Supplier<HostParts> host;
-    private final Executor background;
     private final BuildDirectories directories;
     private final BuildCaches caches;
+    private final BuildSpace space;
 
     /** @param background removes the files of ended builds */
     public BuildExecutor(BuildLimits limits, Path data, Supplier<HostParts> host, Clock clock, Executor background) {
         this.limits = limits;
         this.host = host;
-        this.background = background;
         this.directories = new BuildDirectories(data.toAbsolutePath());
         this.caches = new BuildCaches(data.toAbsolutePath(), directories, limits, clock, BuildCaches.currentBoot());
+        this.space = new BuildSpace(directories, caches, () -> host.get().disk(), clock, background);
     }
 
     /** For a service of a compute node that starts after the roles. It does not block. */
@@ -104,7 +103,8 @@ public final class BuildExecutor {
                 Workspace workspace = new Workspace(this, job, source, directory, log, cancellation);
                 return new BuildOutcome.Succeeded<>(runIn(workspace, directory, cancellation, task));
             } finally {
-                directories.release(directory);
+                cancellation.forbidInterrupt();
+                space.release(directory);
             }
         } catch (IOException | PackingException | InvalidPackageException | InterruptedException | RuntimeException e) {
             String reason = cancellation.reason().orElseGet(() -> describe(job, Failures.cause(e), log));
@@ -114,17 +114,16 @@ public final class BuildExecutor {
             timer.cancel(false);
             cancellation.forbidInterrupt();
             log.close();
-            sweepSoon();
         }
     }
 
     private <R> R runIn(Workspace workspace, Path directory, Cancellation cancellation, BuildTask<R> task)
             throws IOException, PackingException, InvalidPackageException, InterruptedException {
         boolean succeeded = false;
-        DiskGuard guard = new DiskGuard(directory, workspace.host().disk(), limits.diskBytes(), cancellation);
+        DiskGuard guard = new DiskGuard(
+                workspace.job().tenancy().project(), directory, workspace.host().disk(), limits.diskBytes(), cancellation);
         try (guard) {
-            guard.checkFreeSpace();
-            guard.start();
+            guard.start(space);
             workspace.unpack();
             R result = task.run(workspace);
             cancellation.check();
@@ -165,7 +164,8 @@ public final class BuildExecutor {
                 return new NodeShell(parts, PROBE, sandbox, new BuildProcesses(parts, PROBE, "", 0, cancellation))
                         .versions(language, directory);
             } finally {
-                directories.release(directory);
+                cancellation.forbidInterrupt();
+                space.release(directory);
             }
         } catch (IOException | InterruptedException | RuntimeException e) {
             LOG.warn("Cannot find the node's versions of {}: {}", language.word(), e.toString());
@@ -173,23 +173,27 @@ public final class BuildExecutor {
         } finally {
             timer.cancel(false);
             cancellation.forbidInterrupt();
-            sweepSoon();
         }
     }
 
     /**
-     * Why this node cannot run a build of the project now.
+     * Why this node cannot run a build of the project. A disk that other builds have filled is no reason, since it frees again.
      *
      * @param containers whether the build needs an image or a Dockerfile
      */
     public Optional<String> problem(Tenancy tenancy, boolean containers) {
         HostParts parts = host();
         boolean network = containers || tenancy.network();
+        return (space.mayRecover() ? Optional.<String>empty() : diskProblem())
+                .or(() -> lack(containers, "run images", () -> parts.containers().check().thenApply(ImageSupport::problem)))
+                .or(() -> lack(network || tenancy.sandbox(), "run a sandbox", parts.sandboxes()::tryOne))
+                .or(() -> lack(network, "make a network", parts.networks()::tryOne));
+    }
+
+    /** Why no build may start on this node's disk now. */
+    public Optional<String> diskProblem() {
         try {
-            return DiskGuard.shortage(parts.disk())
-                    .or(() -> lack(containers, "run images", () -> parts.containers().check().thenApply(ImageSupport::problem)))
-                    .or(() -> lack(network || tenancy.sandbox(), "run a sandbox", parts.sandboxes()::tryOne))
-                    .or(() -> lack(network, "make a network", parts.networks()::tryOne));
+            return DiskGuard.shortage(host().disk());
         } catch (IOException e) {
             return Optional.of("the node cannot read its disk: " + e.getMessage());
         }
@@ -200,24 +204,7 @@ public final class BuildExecutor {
                 .map(problem -> "the node cannot " + ability + ": " + problem);
     }
 
-    private void sweepSoon() {
-        try {
-            background.execute(this::sweep);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("The node ends, so its next start removes the files of builds", e);
-        }
-    }
-
-    /** Removes the files of ended builds, and the caches that are too old or too many. */
     void sweep() {
-        try {
-            directories.sweep();
-            if (caches.exist()) {
-                caches.evict(DiskGuard.lackingBytes(host().disk()));
-                directories.sweep();
-            }
-        } catch (IOException | RuntimeException e) {
-            LOG.warn("Cannot remove the files of builds: {}", e.toString());
-        }
+        space.sweep();
     }
 }

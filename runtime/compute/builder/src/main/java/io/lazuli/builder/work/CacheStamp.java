@@ -1,11 +1,13 @@
 package io.lazuli.builder.work;
 
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,22 +34,26 @@ record CacheStamp(UUID kind, UUID boot, long bytes, long usedAtMillis, int failu
     }
 
     /**
-     * The caches that have expired, and of the others the least recently used ones.
+     * The caches that have expired, and those of the others and of the builds that {@link DiskHolder#toFree} chooses.
      *
+     * @param builds those that run. They count only for the space that the disk lacks
      * @param lackingBytes how much more of the disk shall be free
      */
-    static <K> Set<K> toEvict(Map<K, CacheStamp> caches, BuildLimits limits, long lackingBytes, long nowMillis) {
-        long allowedBytes =
-                Math.min(limits.allCachesBytes(), caches.values().stream().mapToLong(CacheStamp::bytes).sum() - lackingBytes);
+    static <K> Set<K> toEvict(Map<K, CacheStamp> caches, Function<K, String> projectOf, List<DiskHolder<K>> builds,
+            BuildLimits limits, long lackingBytes, long nowMillis) {
         Set<K> evicted = new HashSet<>();
-        for (Map.Entry<K, CacheStamp> cache : caches.entrySet().stream()
-                .sorted(Map.Entry.comparingByValue(Comparator.comparingLong(CacheStamp::usedAtMillis).reversed())).toList()) {
-            boolean expired = Math.abs(nowMillis - cache.getValue().usedAtMillis()) > limits.cacheExpiry().toMillis();
-            allowedBytes -= expired ? 0 : cache.getValue().bytes();
-            if (expired || allowedBytes < 0) {
-                evicted.add(cache.getKey());
+        List<DiskHolder<K>> kept = new ArrayList<>();
+        caches.forEach((key, stamp) -> {
+            if (Math.abs(nowMillis - stamp.usedAtMillis()) > limits.cacheExpiry().toMillis()) {
+                evicted.add(key);
+            } else {
+                kept.add(new DiskHolder<>(key, projectOf.apply(key), stamp.bytes(), stamp.usedAtMillis()));
             }
-        }
+        });
+        evicted.addAll(DiskHolder.toFree(kept, kept.stream().mapToLong(DiskHolder::bytes).sum() - limits.allCachesBytes()));
+        kept.removeIf(cache -> evicted.contains(cache.key()));
+        kept.addAll(builds);
+        evicted.addAll(DiskHolder.toFree(kept, lackingBytes - evicted.stream().mapToLong(key -> caches.get(key).bytes()).sum()));
         return evicted;
     }
 }

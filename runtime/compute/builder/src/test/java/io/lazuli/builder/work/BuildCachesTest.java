@@ -20,6 +20,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,9 +56,9 @@ class BuildCachesTest {
         BuildCaches.Lease lease = caches(boot).take(JOB, "node", directory.resolve("lease"), node.log::add);
         caches(boot).giveBack(lease, 1, 0, node.log::add);
 
-        caches(boot).evict(0);
+        caches(boot).evict(List.of(), 0);
         assertEquals(1, node.files("caches").size());
-        caches(UUID.randomUUID()).evict(0);
+        caches(UUID.randomUUID()).evict(List.of(), 0);
         assertEquals(List.of(), node.files("caches"));
     }
 
@@ -130,8 +132,38 @@ class BuildCachesTest {
                     expected.add(age);
                 }
             }
-            assertEquals(expected, CacheStamp.toEvict(stamps, limits, 0, 100));
+            assertEquals(expected, CacheStamp.toEvict(stamps, any -> "only", List.of(), limits, 0, 100));
         }
+    }
+
+    @Test
+    void aProjectWithinItsShareLosesNothing() {
+        Random random = new Random(TestSeed.get());
+        for (int round = 0; round < 500; round++) {
+            List<DiskHolder<Integer>> holders = IntStream.range(0, 12).mapToObj(key ->
+                    new DiskHolder<>(key, "p" + random.nextInt(4), random.nextInt(100), random.nextInt(100))).toList();
+            Map<String, Long> held =
+                    holders.stream().collect(Collectors.groupingBy(DiskHolder::project, Collectors.summingLong(DiskHolder::bytes)));
+            long allowedBytes = random.nextInt(600);
+
+            Set<Integer> freed = DiskHolder.toFree(holders, holders.stream().mapToLong(DiskHolder::bytes).sum() - allowedBytes);
+
+            assertTrue(holders.stream().filter(one -> !freed.contains(one.key())).mapToLong(DiskHolder::bytes).sum()
+                    <= allowedBytes);
+            freed.forEach(key -> assertTrue(held.get(holders.get(key).project()) * held.size() > allowedBytes, held::toString));
+        }
+    }
+
+    @Test
+    void theNewerCachesOfOneProjectDoNotEvictThatOfAnother() throws Exception {
+        findsCache(JOB, "node");
+        for (int tenure = 0; tenure < 4; tenure++) {
+            node.clock.advanceMillis(1);
+            node.script(job("greedy", 1, tenure, false), "head -c 900000 /dev/urandom >\"$LAZULI_CACHE_DIR/a\"");
+        }
+
+        assertEquals(3, node.files("caches").size());
+        assertTrue(findsCache(JOB, "node"));
     }
 
     private BuildCaches caches(UUID boot) {

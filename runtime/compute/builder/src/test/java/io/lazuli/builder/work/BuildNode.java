@@ -15,6 +15,7 @@ import io.lazuli.host.program.ProgramVolumes;
 import io.lazuli.host.room.NodeResources;
 import io.lazuli.host.sandbox.Sandboxes;
 import io.lazuli.host.volume.InstanceVolumes;
+import io.lazuli.kernel.DataDisk;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.files.DurableFiles;
@@ -42,6 +43,7 @@ public final class BuildNode {
     final ManualClock clock = new ManualClock(0);
     final Path data;
     volatile long freeBytes = Long.MAX_VALUE;
+    volatile DataDisk freeBytesNow = () -> freeBytes;
 
     private final Path directory;
 
@@ -56,7 +58,8 @@ public final class BuildNode {
         Config config = ConfigFactory.parseString("lazuli { host.room.cgroups = off\n" + settings + "\n}")
                 .withFallback(ConfigFactory.defaultReference());
         HostSettings host = HostSettings.of(config);
-        DiskNeeds disk = new DiskNeeds(() -> freeBytes, RESERVE_BYTES, new NodeWarnings(), DiskNeeds.unlimited().bar());
+        DiskNeeds disk =
+                new DiskNeeds(() -> freeBytesNow.freeBytes(), RESERVE_BYTES, new NodeWarnings(), DiskNeeds.unlimited().bar());
         HostParts parts = new HostParts(new Sandboxes(host.sandbox(), host.environment(), data, Runnable::run, () -> { }),
                 new UnlinkedNetworks(),
                 new Containers(images.map(stored -> new ImageLayers(data, stored, new LayerDisk(disk.disk(), 0))), Runnable::run,

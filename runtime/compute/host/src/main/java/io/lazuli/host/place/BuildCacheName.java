@@ -16,6 +16,12 @@ public final class BuildCacheName {
         return InstanceKey.checkedName(deployment) + "." + tenure + "." + project + "." + projectCreatedAtMillis;
     }
 
+    /** The project in the name of a cache. It is empty for any other name. */
+    public static String projectOf(Path cache) {
+        String[] parts = cache.getFileName().toString().split("\\.", -1);
+        return parts.length == 4 ? parts[2] : "";
+    }
+
     static boolean isBefore(Path cache, String deployment, long tenure) {
         String[] parts = cache.getFileName().toString().split("\\.", 3);
         return parts.length == 3 && parts[0].equals(deployment) && parts[1].matches("[0-9]{1,18}")
