@@ -14,6 +14,11 @@ public final class Secrets {
 
     private Secrets() {}
 
+    /** Whether {@code lazuli config} masks a plain setting. Logs of builds and command lines follow the same rule. */
+    public static boolean isMasked(String name, String value) {
+        return !value.isEmpty() && isSecret(name, value);
+    }
+
     public static boolean isSecret(String name, String value) {
         return NAME.matcher(name).find() || VALUE.matcher(value).find();
     }

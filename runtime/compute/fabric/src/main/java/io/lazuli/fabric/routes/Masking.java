@@ -19,7 +19,7 @@ final class Masking {
     private Masking() {}
 
     static boolean hides(String name, String value) {
-        return !value.isEmpty() && Secrets.isSecret(name, value);
+        return Secrets.isMasked(name, value);
     }
 
     /** If one of the two values looks like a secret, the other one may be one too. */

@@ -11,6 +11,7 @@ import io.lazuli.host.packages.JavaOptions;
 import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.host.packages.ProgramVariables;
 import io.lazuli.host.packages.ServletContainer;
+import io.lazuli.kernel.config.Secrets;
 import io.lazuli.net.client.TrustFiles;
 import io.lazuli.packing.ProfileWrapper;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * What a program is started with. Touches no files.
@@ -39,6 +41,8 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
     private static final Path JAVA_HOME = Path.of(System.getProperty("java.home"));
     private static final String UTF_8_LOCALE = System.getProperty("os.name").startsWith("Mac") ? "en_US.UTF-8" : "C.UTF-8";
     private static final String SECRET_OPTIONS = "@/dev/fd/3";
+    /** The names that a shell can export, without the carriers and those that it has for itself. */
+    private static final Pattern EXPORTABLE = Pattern.compile("(?!(V[0-9]+|(OLD)?PWD|SHLVL|_|PATH)$)[A-Za-z_]\\w*");
     /** The gRPC of Python has roots of its own, and reads no other variable. */
     private static final String GRPC_ROOTS = "GRPC_DEFAULT_SSL_ROOTS_FILE_PATH";
 
@@ -65,7 +69,8 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
         List<String> variables = JavaOptions.variablesOf(code.options());
         List<String> options = variables.stream().map(name -> environment.getOrDefault(name, ""))
                 .flatMap(text -> JavaOptions.applying(text, code.memoryMib()).stream()).toList();
-        boolean hidden = !options.isEmpty() && variables.stream().anyMatch(code.grant().secrets()::containsKey);
+        boolean hidden = !options.isEmpty() && variables.stream().anyMatch(
+                name -> code.grant().secrets().containsKey(name) || Secrets.isMasked(name, environment.getOrDefault(name, "")));
         arguments.addAll(0, hidden ? List.of(SECRET_OPTIONS) : options);
         container.ifPresent(present -> arguments.addAll(0, present.jvmOptions(environment)));
         // A JVM reports this variable in the role's log. Its own option needs no such line.
@@ -168,8 +173,8 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
     /**
      * What makes a shell become the program. Shells drop names such as {@code a.b} and change others such as {@code IFS}, so
      * {@code env} sets them all. With {@code -S} it takes the values from numbered variables. BusyBox has no {@code -S}; there
-     * they are on its command line for a moment, unless some are secret. The braces keep a script that was cut off from
-     * running.
+     * they are on its command line for a moment, unless some are secret. The shell itself then sets the masked ones whose names
+     * it can. The braces keep a script that was cut off from running.
      */
     String script(String executable, boolean hasSecrets) {
         return script(executable, hasSecrets, " </dev/null");
@@ -184,12 +189,19 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
         StringBuilder script = new StringBuilder("{\n");
         StringJoiner byEnv = new StringJoiner(" ", "-i ", "");
         StringJoiner byShell = new StringJoiner(" ");
+        StringBuilder exports = new StringBuilder();
+        StringBuilder unset = new StringBuilder("-u PWD -u OLDPWD -u SHLVL -u _ -u PATH");
         int number = 0;
         for (Map.Entry<String, String> variable : environment.entrySet()) {
             String carrier = "V" + number++;
             script.append("export " + carrier + "=" + quote(variable.getValue()) + "\n");
             byEnv.add(variable.getKey() + "=${" + carrier + "}");
-            byShell.add(quote(variable.getKey()) + "=\"$" + carrier + "\"");
+            unset.append(" -u " + carrier);
+            if (EXPORTABLE.matcher(variable.getKey()).matches() && Secrets.isMasked(variable.getKey(), variable.getValue())) {
+                exports.append("export " + variable.getKey() + "=\"$" + carrier + "\"\n");
+            } else {
+                byShell.add(quote(variable.getKey()) + "=\"$" + carrier + "\"");
+            }
         }
         if (!secretOptions.isEmpty()) {
             script.append("exec 3<<'END'\n");
@@ -201,7 +213,8 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
         return script + "\nif [ \"$(V=1 env -S '-i a.b=${V}' 2>/dev/null)\" = a.b=1 ]; then\n"
                 + "exec env -S " + quote(byEnv.toString()) + " \"$@\"" + redirection + "\nfi\n"
                 + (hasSecrets ? "echo 'secret settings need a program env that knows -S; install GNU coreutils'; exit 126"
-                        : "exec env -i " + byShell + " \"$@\"" + redirection) + "\n}\n";
+                        : exports + "exec env " + (exports.isEmpty() ? "-i" : unset) + " " + byShell + " \"$@\"" + redirection)
+                + "\n}\n";
     }
 
     /** As one line of an argument file. */

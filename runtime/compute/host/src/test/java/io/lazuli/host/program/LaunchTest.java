@@ -2,6 +2,7 @@ package io.lazuli.host.program;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.packages.ProgramCommand;
@@ -52,6 +53,20 @@ class LaunchTest {
                 outputOf(new Launch("/usr/bin/env", List.of(), variables)));
         List<String> arguments = Stream.concat(Stream.of("%s|"), variables.values().stream()).toList();
         assertEquals(String.join("|", variables.values()) + "|", outputOf(new Launch("/usr/bin/printf", arguments, variables)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void maskedSettingsAreOnNoCommandLine(boolean envCanSplit) throws Exception {
+        Path calls = directory.resolve("calls");
+        Path env = Files.writeString(directory.resolve("env"), "#!/bin/sh\necho \"$@\" >>'" + calls + "'\n"
+                + (envCanSplit ? "" : "[ \"$1\" != -S ] && ") + "exec /usr/bin/env \"$@\"\n");
+        assertTrue(env.toFile().setExecutable(true));
+
+        String output = outputOf(new Launch("/usr/bin/env", List.of(), Map.of("API_TOKEN", "it's sesame", "a.b", "plain")));
+
+        assertEquals(List.of("API_TOKEN=it's sesame", "a.b=plain"), output.lines().sorted().toList());
+        assertFalse(Files.readString(calls).contains("sesame"), Files.readString(calls));
     }
 
     private String outputOf(Launch launch) throws IOException {

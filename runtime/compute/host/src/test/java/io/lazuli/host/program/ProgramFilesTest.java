@@ -28,6 +28,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,7 @@ class ProgramFilesTest {
 
     @TempDir
     Path directory;
+    private final Map<String, String> settings = new HashMap<>();
     private int runs;
 
     @BeforeAll
@@ -135,12 +137,15 @@ class ProgramFilesTest {
                 List.of());
         assertEquals(List.of("true false"), run(new ProgramFiles(new PackageTrees(), true), jar, secret, "java", "Show"));
         assertTrue(log().contains("-Xmx1g in JAVA_OPTS of role 'r' does not apply"), log());
+
+        settings.put("JAVA_OPTS", "-Dpassword=sesame " + secret.secrets().get("JAVA_OPTS"));
+        assertEquals(List.of("true false"), run(new ProgramFiles(new PackageTrees(), true), jar, Grant.NONE, "java", "Show"));
     }
 
     /** @return the lines of its output */
     private List<String> run(ProgramFiles files, Path jar, Grant grant, String... command) throws Exception {
         Path work = directory.resolve("runs, of:all/" + ++runs);
-        CodeSpec code = new CodeSpec(KEY, 1, runs, RoleKind.JOB, "", Map.of(), 0, 0, new RoleJars(jar, List.of()),
+        CodeSpec code = new CodeSpec(KEY, 1, runs, RoleKind.JOB, "", settings, 0, 0, new RoleJars(jar, List.of()),
                 new RoleOptions(List.of(command), "", 0, 0, List.of(), true), 32,
                 new CodePlace(Programs.HOST, 0, work, URI.create("/roles/"), LinkAddress.NONE), List.of(), grant);
         CompletableFuture<String> end = new CompletableFuture<>();
