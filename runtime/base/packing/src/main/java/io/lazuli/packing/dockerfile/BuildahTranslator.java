@@ -27,6 +27,7 @@ final class BuildahTranslator {
     private final Dockerfile file;
     private final DockerfileWords words;
     private final BuildahInputs inputs;
+    private final MaskedArguments masked;
     private final StringBuilder text = new StringBuilder();
     private final Map<String, String> documents = new TreeMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
@@ -37,11 +38,17 @@ final class BuildahTranslator {
         this.file = file;
         this.words = file.words();
         this.inputs = inputs;
+        this.masked = new MaskedArguments(file.arguments());
     }
 
     BuildahScript translate() throws PackingException, IOException {
         write("# escape=" + words.escape());
-        declare(file.globals().keySet().stream().filter(file::declares).toList(), file.globals());
+        // An ARG of a stage that has no default takes the value from here.
+        for (Map.Entry<String, String> argument : masked.given().entrySet()) {
+            declareMasked(argument.getKey(), argument.getValue());
+        }
+        declare(file.globals().keySet().stream()
+                .filter(name -> file.declares(name) && !masked.given().containsKey(name)).toList(), file.globals());
         for (Dockerfile.Stage stage : file.neededStages()) {
             begin(stage);
             for (Instruction step : stage.steps()) {
@@ -54,7 +61,8 @@ final class BuildahTranslator {
         }
         inputs.secrets().stream().filter(file::declares).forEach(name -> notes.add(name + " is a secret, which no ARG gets;"
                 + " write RUN --mount=type=secret,id=" + name + ",env=" + name + " before the command that needs it."));
-        return new BuildahScript(text.toString(), documents, scope.volumes, List.copyOf(scope.ports), List.copyOf(notes));
+        return new BuildahScript(
+                text.toString(), documents, masked.carriers(), scope.volumes, List.copyOf(scope.ports), List.copyOf(notes));
     }
 
     private void begin(Dockerfile.Stage stage) throws PackingException {
@@ -70,15 +78,38 @@ final class BuildahTranslator {
         declare(scope.arguments, scope.variables);
         if (stage.steps().stream().anyMatch(step -> step.keyword().equals("RUN"))) {
             declare(inputs.implicitArguments(), Map.of());
+            declare(masked.predefined(), Map.of());
         }
     }
 
-    /** The log shows this line, so it leaves out the values that buildah is given. */
+    /** The log shows these lines, so they leave out the values that buildah is given, and those that contain a masked one. */
     private void declare(Collection<String> names, Map<String, String> values) throws PackingException {
-        if (!names.isEmpty()) {
-            write(names.stream().sorted().map(name -> file.arguments().containsKey(name) || !values.containsKey(name) ? name
-                    : name + "=" + DockerfileWords.quote(values.get(name))).collect(Collectors.joining(" ", "ARG ", "")));
+        List<String> plain = new ArrayList<>();
+        for (String name : names.stream().sorted().toList()) {
+            if (file.arguments().containsKey(name) || !values.containsKey(name)) {
+                plain.add(name);
+            } else if (masked.occurIn(values.get(name))) {
+                declareMasked(name, values.get(name));
+            } else {
+                plain.add(name + "=" + DockerfileWords.quote(values.get(name)));
+            }
         }
+        if (!plain.isEmpty()) {
+            write("ARG " + String.join(" ", plain));
+        }
+    }
+
+    private void declareMasked(String name, String value) throws PackingException {
+        for (String line : masked.declare(name, value)) {
+            write(line);
+        }
+    }
+
+    /** A default would go before the value that the top of the file gives. */
+    private String withoutMaskedDefaults(Instruction arg) {
+        return words.of(arg).stream()
+                .map(word -> Optional.of(word.split("=", 2)[0]).filter(masked.given()::containsKey).orElse(word))
+                .collect(Collectors.joining(" "));
     }
 
     private void translate(Instruction step) throws PackingException, IOException {
@@ -86,6 +117,7 @@ final class BuildahTranslator {
         scope.checkLimits(step);
         switch (step.keyword()) {
             case "VOLUME" -> { }
+            case "ARG" -> write(step.textWith(step.flags(), withoutMaskedDefaults(step)));
             case "RUN" -> run(step);
             case "ADD", "COPY" -> copy(step);
             default -> write(step.textWith(step.flagsWithout("--start-interval"), step.arguments()));

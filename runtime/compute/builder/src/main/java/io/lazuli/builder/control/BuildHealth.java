@@ -37,9 +37,11 @@ record BuildHealth(BuildCatalog catalog, Function<String, CompletionStage<Fabric
     /** Whoever has a name sees its troubles, so the builds of other projects under that name are left out. */
     List<TroubleApi.Trouble> troubles() {
         List<BuildRecord> unfinished = catalog.unfinished();
-        return unfinished.stream().filter(build -> waitOf(build).compareTo(LONG_WAIT) >= 0)
+        List<BuildRecord> late = unfinished.stream().filter(build -> waitOf(build).compareTo(LONG_WAIT) >= 0).toList();
+        Set<String> projects = late.isEmpty() ? Set.of() : sharing.get();
+        return late.stream()
                 .filter(build -> BuildMonitor.obsolescence(build, Blocking.await(names.apply(build.deployment()))).isEmpty())
-                .map(build -> trouble(build, BuildQueue.obstacle(build, unfinished, sharing))).toList();
+                .map(build -> trouble(build, BuildQueue.obstacle(build, unfinished, () -> projects))).toList();
     }
 
     private static TroubleApi.Trouble trouble(BuildRecord build, String obstacle) {

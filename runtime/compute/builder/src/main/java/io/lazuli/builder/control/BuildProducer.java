@@ -69,8 +69,8 @@ record BuildProducer(PackageSource packages, StoredProjects projects, ImagePulls
             // A large package takes longer than Blocking waits. The build's own time limit interrupts this.
             String digest = packages.store(packed.file(), workspace.tenant()).toCompletableFuture().get();
             BuildExecution.retrying(() -> Blocking.await(projects.noteUpload(sender.caller().principal(), digest)));
-            List<String> notes =
-                    Stream.concat(packed.sentences().stream(), RoleQuantities.of(serviceConf).warnings().stream()).toList();
+            List<String> notes = Stream.concat(packed.sentences().stream(), RoleQuantities.of(serviceConf).warnings().stream())
+                    .map(workspace::masked).toList();
             return new BuildProduct(digest, notes, Map.of());
         } catch (InvalidPackageException | ExecutionException e) {
             throw new BuildFailure(Failures.cause(e) instanceof InvalidPackageException invalid ? invalid.getMessage()

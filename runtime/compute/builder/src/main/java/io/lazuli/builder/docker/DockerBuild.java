@@ -33,6 +33,7 @@ public record DockerBuild(
             throws IOException, PackingException, InterruptedException {
         List<DockerTarget> targets = new ArrayList<>();
         for (BuildApi.Dockerfile order : orders) {
+            workspace.hide(order.args());
             int maxBytes = Math.min(Dockerfile.MAX_BYTES, MAX_ALL_DOCKERFILES_BYTES / orders.size());
             targets.add(DockerTarget.read(order, maxBytes, workspace));
         }

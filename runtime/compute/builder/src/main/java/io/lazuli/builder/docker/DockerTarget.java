@@ -91,6 +91,7 @@ record DockerTarget(BuildApi.Dockerfile order, Dockerfile file, StepVariables va
                 Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
             }
         }
+        script.carriers().forEach(variables::passByEnvironment);
         return new BuildahSandbox.Call(variables.script + BUILD,
                 Stream.concat(variables.options.stream(), Stream.of("--tag=" + tag, contextInside)).toList(),
                 variables.environment,

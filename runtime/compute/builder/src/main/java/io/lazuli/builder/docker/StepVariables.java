@@ -1,5 +1,6 @@
 package io.lazuli.builder.docker;
 
+import io.lazuli.kernel.config.Secrets;
 import io.lazuli.packing.dockerfile.Dockerfile;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,8 +10,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Passes settings, secrets and mirrors to the steps of one Dockerfile. Secrets and mirrors travel in the environment of buildah,
- * because all users of a machine can read command lines. Their files are in memory.
+ * Passes settings, secrets and mirrors to the steps of one Dockerfile. Secrets, mirrors and masked settings travel in the
+ * environment of buildah, because all users of a machine can read command lines. Their files are in memory.
  */
 final class StepVariables {
 
@@ -34,13 +35,20 @@ final class StepVariables {
 
     StepVariables(Dockerfile file, Map<String, String> secrets, Map<String, String> mirrors) {
         this.file = file;
-        file.arguments().forEach((name, value) -> options.add("--build-arg=" + name + "=" + value));
+        file.arguments().entrySet().stream().filter(argument -> !Secrets.isMasked(argument.getKey(), argument.getValue()))
+                .forEach(argument -> options.add("--build-arg=" + argument.getKey() + "=" + argument.getValue()));
         secrets.forEach((name, value) -> {
             String carrier = "LAZULI_SECRET_" + environment.size();
             environment.put(carrier, value);
             options.add("--secret=id=" + name + ",env=" + carrier);
         });
         mirrors.forEach(this::offer);
+    }
+
+    /** No user chooses the name, so the variable cannot change buildah itself. */
+    void passByEnvironment(String name, String value) {
+        environment.put(name, value);
+        options.add("--build-arg=" + name);
     }
 
     /** A Dockerfile that declares the name has its own use for it, and may copy it into the image. */
@@ -53,8 +61,7 @@ final class StepVariables {
         } else if (!file.declares(name)) {
             implicit.add(name);
             if (!file.arguments().containsKey(name)) {
-                environment.put(name, value);
-                options.add("--build-arg=" + name);
+                passByEnvironment(name, value);
             }
         }
     }

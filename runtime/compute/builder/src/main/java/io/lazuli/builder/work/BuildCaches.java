@@ -117,7 +117,8 @@ final class BuildCaches {
         List<Path> all = list();
         Map<Path, CacheStamp> stamps = new HashMap<>();
         all.forEach(cache -> stampOf(cache).ifPresent(stamp -> stamps.put(cache, stamp)));
-        Set<Path> evicted = CacheStamp.toEvict(stamps, BuildCacheName::projectOf, builds, limits, lackingBytes, clock.epochMillis());
+        Set<Path> evicted =
+                CacheStamp.toEvict(stamps, BuildCacheName::projectOf, builds, limits, lackingBytes, clock.epochMillis());
         for (Path cache : all) {
             if (!stamps.containsKey(cache) || evicted.contains(cache)) {
                 directories.discard(cache);

@@ -8,7 +8,7 @@ import io.lazuli.host.StartFailure;
 import io.lazuli.host.Tenancy;
 import io.lazuli.host.agent.HostParts;
 import io.lazuli.host.code.Errors;
-import io.lazuli.host.log.Mask;
+import io.lazuli.host.log.LineStream;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.Blocking;
@@ -92,7 +92,7 @@ public final class BuildExecutor {
     public <R> BuildOutcome<R> run(
             BuildJob job, Path source, Consumer<String> lines, CompletionStage<?> stop, BuildTask<R> task) {
         Cancellation cancellation = new Cancellation();
-        MaskedLog log = new MaskedLog(lines, Mask.of(job.secretValues()), limits.logBytes(), cancellation);
+        MaskedLog log = new MaskedLog(lines, BuildMask.of(job), limits.logBytes(), cancellation);
         stop.whenComplete((result, failure) -> cancellation.cancel(Cancellation.STOPPED));
         Future<?> timer = cancellation.cancelAfter(limits.timeout(),
                 "it took longer than " + limits.timeout().toSeconds() + " s; raise lazuli.builds.timeout");
@@ -109,7 +109,7 @@ public final class BuildExecutor {
         } catch (IOException | PackingException | InvalidPackageException | InterruptedException | RuntimeException e) {
             String reason = cancellation.reason().orElseGet(() -> describe(job, Failures.cause(e), log));
             return reason.equals(Cancellation.STOPPED) ? new BuildOutcome.Stopped<>()
-                    : new BuildOutcome.Failed<>(log.clean(reason));
+                    : new BuildOutcome.Failed<>(log.cleanMessage(reason));
         } finally {
             timer.cancel(false);
             cancellation.forbidInterrupt();
@@ -147,7 +147,7 @@ public final class BuildExecutor {
                 || failure instanceof InvalidPackageException || failure instanceof ApiException) {
             return failure.getMessage();
         }
-        String reason = Errors.cut(log.clean(failure.toString()));
+        String reason = Errors.cut(log.cleanMessage(failure.toString()));
         LOG.warn("The node cannot run {}: {} at {}", job, reason,
                 Stream.of(failure.getStackTrace()).limit(LOGGED_FRAMES).toList());
         return "the node cannot run it: " + reason;
@@ -161,7 +161,7 @@ public final class BuildExecutor {
             Path directory = directories.take("probe-" + UUID.randomUUID());
             try {
                 HostParts parts = host();
-                return new NodeShell(parts, PROBE, sandbox, new BuildProcesses(parts, PROBE, "", 0, cancellation))
+                return new NodeShell(parts, PROBE, sandbox, new BuildProcesses(parts, PROBE, "", 0, cancellation, LineStream::new))
                         .versions(language, directory);
             } finally {
                 cancellation.forbidInterrupt();

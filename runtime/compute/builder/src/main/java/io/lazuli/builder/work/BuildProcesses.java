@@ -8,7 +8,6 @@ import io.lazuli.host.agent.HostParts;
 import io.lazuli.host.code.Errors;
 import io.lazuli.host.container.Container;
 import io.lazuli.host.container.ImageLaunch;
-import io.lazuli.host.log.LineStream;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.host.program.ScriptProcess;
 import io.lazuli.host.room.ResourceConsumer;
@@ -24,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,15 +43,19 @@ final class BuildProcesses {
     private final String project;
     private final int memoryMib;
     private final Cancellation cancellation;
+    private final Function<Consumer<String>, OutputStream> splitter;
     private final List<Container> containers = new ArrayList<>();
     private boolean stuck;
 
-    BuildProcesses(HostParts host, InstanceKey key, String project, int memoryMib, Cancellation cancellation) {
+    /** @param splitter cuts the output into lines */
+    BuildProcesses(HostParts host, InstanceKey key, String project, int memoryMib, Cancellation cancellation,
+            Function<Consumer<String>, OutputStream> splitter) {
         this.host = host;
         this.key = key;
         this.project = project;
         this.memoryMib = memoryMib;
         this.cancellation = cancellation;
+        this.splitter = splitter;
     }
 
     Container newContainer(NetworkNamespace network, Path directory) throws IOException {
@@ -115,7 +119,7 @@ final class BuildProcesses {
 
     private Thread copy(InputStream output, Consumer<String> lines) {
         return Thread.ofPlatform().daemon().name("output " + key).start(() -> {
-            try (output; OutputStream split = new LineStream(lines)) {
+            try (output; OutputStream split = splitter.apply(lines)) {
                 output.transferTo(split);
             } catch (IOException | RuntimeException e) {
                 LOG.debug("The output of {} ends early", key, e);

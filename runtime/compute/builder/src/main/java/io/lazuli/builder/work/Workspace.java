@@ -62,7 +62,8 @@ public final class Workspace {
         this.directory = directory;
         this.log = log;
         this.cancellation = cancellation;
-        this.processes = new BuildProcesses(host, key(), job.tenancy().project(), executor.limits().memoryMib(), cancellation);
+        this.processes = new BuildProcesses(
+                host, key(), job.tenancy().project(), executor.limits().memoryMib(), cancellation, log::splitInto);
     }
 
     public BuildJob job() {
@@ -128,6 +129,16 @@ public final class Workspace {
     /** Adds to the build's log. Any thread. */
     public void say(String line) {
         log.write(line);
+    }
+
+    /** Hides the masked ones among further settings, as those of the job. It must be called before a process gets them. */
+    public void hide(Map<String, String> settings) {
+        log.hide(settings);
+    }
+
+    /** A message for the build's record, without what the log hides. */
+    public String masked(String message) {
+        return log.cleanMessage(message);
     }
 
     public Map<String, String> mirrorVariables() {

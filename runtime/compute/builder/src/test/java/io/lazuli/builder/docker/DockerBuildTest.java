@@ -219,6 +219,46 @@ class DockerBuildTest {
     }
 
     @Test
+    void maskedSettingsReachTheStepsButNeitherTheLogNorACommandLine() throws Exception {
+        node.settings.putAll(Map.of("API_TOKEN", "it's \"sesame\" $one", "SIGNING_KEY", "sesame-1\nsesame-2", "USE_AUTH", "1",
+                "UNDECLARED_KEY", "sesame-unused", "HTTPS_PROXY", "http://me:sesame@127.0.0.1:1", "MODE", "shown",
+                "LD_PRELOAD", "/token=sesame.so", "BUILDAH_ISOLATION", "token=sesame", "REGISTRY_AUTH_FILE", "/sesame/absent"));
+        node.targets = List.of(new BuildApi.Dockerfile("web", ".", "Dockerfile", "", Map.of("PASSWORD", "sesame-compose")));
+        String dockerfile = """
+                ARG API_TOKEN
+                ARG TOP=top-${API_TOKEN}
+                FROM images.invalid/busybox AS base
+                RUN env | grep -c -e TOKEN -e _KEY -e LAZULI_ARG >/undeclared; echo $HTTPS_PROXY >/proxy
+                ARG API_TOKEN=default SIGNING_KEY USE_AUTH MODE PASSWORD TOP BUILDAH_ISOLATION REGISTRY_AUTH_FILE
+                ARG URL=https://user:${API_TOKEN}@host.invalid/1
+                FROM base
+                ENV COPIED=$API_TOKEN
+                RUN env; printf '%s|' "$URL" "$TOP" "$COPIED" "$SIGNING_KEY" $PASSWORD $BUILDAH_ISOLATION >/values
+                RUN cat /proc/[0-9]*/cmdline | tr '\\0' ' ' >/tmp/all; grep -c 'MODE=show[n]' /tmp/all >/seen; \\
+                    grep -c 'sesam[e]' /tmp/all >/leaked; grep -c -e 'arg=USE_AUT[H]' /tmp/all >>/leaked; true
+                """;
+        String others = "|sesame-1\nsesame-2|sesame-compose|token=sesame|";
+
+        assertFiles(node.build(dockerfile), Map.of("undeclared", "0:0 0", "proxy", "0:0 http://me:sesame@127.0.0.1:1",
+                "seen", "0:0 1", "leaked", "0:0 0\n0", "values",
+                "0:0 https://user:T@host.invalid/1|top-T|T".replace("T", node.settings.get("API_TOKEN")) + others));
+        assertFalse(node.log().contains("sesame"), node.log());
+        Stream.of("STEP 1/", "MODE=shown", "USE_AUTH=[hidden]", "URL=https://user:[hidden]@host.invalid/1")
+                .forEach(part -> assertHas(node.log(), part));
+
+        node.settings.put("API_TOKEN", "changed");
+        assertFiles(node.build(dockerfile),
+                Map.of("values", "0:0 https://user:changed@host.invalid/1|top-changed|changed" + others));
+    }
+
+    @Test
+    void aRefusalQuotesNoMaskedSetting() throws Exception {
+        node.settings.put("API_TOKEN", "Sesame ".repeat(100).strip());
+
+        assertHas(node.run("ARG API_TOKEN\nFROM images.invalid/$API_TOKEN"), "'images.invalid/[hidden]...'");
+    }
+
+    @Test
     void aFailedBuildStoresNothingAndADamagedCacheHeals() throws Exception {
         assertHas(node.run("FROM images.invalid/absent"), "cannot pull images.invalid/absent:latest");
         assertHas(node.run(FROM + "RUN echo $((6 * 7)); exit 3"), "has failed");

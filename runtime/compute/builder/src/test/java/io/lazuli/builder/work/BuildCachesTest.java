@@ -142,8 +142,8 @@ class BuildCachesTest {
         for (int round = 0; round < 500; round++) {
             List<DiskHolder<Integer>> holders = IntStream.range(0, 12).mapToObj(key ->
                     new DiskHolder<>(key, "p" + random.nextInt(4), random.nextInt(100), random.nextInt(100))).toList();
-            Map<String, Long> held =
-                    holders.stream().collect(Collectors.groupingBy(DiskHolder::project, Collectors.summingLong(DiskHolder::bytes)));
+            Map<String, Long> held = holders.stream()
+                    .collect(Collectors.groupingBy(DiskHolder::project, Collectors.summingLong(DiskHolder::bytes)));
             long allowedBytes = random.nextInt(600);
 
             Set<Integer> freed = DiskHolder.toFree(holders, holders.stream().mapToLong(DiskHolder::bytes).sum() - allowedBytes);

@@ -86,6 +86,29 @@ class BuildExecutorTest {
     }
 
     @Test
+    void theLogHidesMaskedSettingsWhereverTheyAreCutAndKeepsCommonValues() throws Exception {
+        BuildNode node = new BuildNode(directory, "");
+        BuildJob job = new BuildJob(Tenancy.DEFAULT, 1, "shop", 0, 1,
+                Map.of("API_TOKEN", "sésame", "USE_AUTH", "1", "PIN_KEY", "ab",
+                "HAS_KEY", "true", "CERT_KEY", "{\n  sésame-two\n  abcde\n}", "LONG_KEY", "Z".repeat(20_000) + "Y",
+                "DATABASE", "postgres://me:sésame-three@db.invalid", "MODE", "plain"), Map.of(), MirrorAccess.NONE, false);
+
+        assertEquals(DONE, node.script(job, """
+                env; echo "step 1 is true for https://me:$PIN_KEY@host.invalid {"
+                for width in 16377 16378 16379 16380 16381 16382 16383 16384; do printf "%${width}s%s.\\n" '' "$API_TOKEN"; done
+                """));
+
+        assertTrue(node.log.containsAll(List.of("API_TOKEN=[hidden]", "USE_AUTH=[hidden]", "HAS_KEY=[hidden]", "MODE=plain",
+                "DATABASE=[hidden]", "[hidden]", "step 1 is true for https://me:[hidden]@host.invalid {")), node.log.toString());
+        String all = String.join("", node.log).replace(" ", "");
+        assertTrue(all.endsWith("[hidden].".repeat(8)), all);
+        assertFalse(all.contains("same") || all.contains("abcde") || all.contains("ZZZZ"), all);
+        assertFails("bad [hidden]", node.run(job, Map.of("a", ""), workspace -> {
+            throw new BuildFailure("bad sésame");
+        }));
+    }
+
+    @Test
     void eachLimitEndsTheBuildAndNamesItsSetting() throws Exception {
         assertFails("lazuli.builds.timeout", new BuildNode(directory, "builds.timeout = 100ms").script(job(false), "sleep 600"));
         assertFails("lazuli.builds.max-log", new BuildNode(directory, "builds.max-log = 1KiB").script(job(false), "yes"));

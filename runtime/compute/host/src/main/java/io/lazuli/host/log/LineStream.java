@@ -10,11 +10,22 @@ public final class LineStream extends OutputStream {
 
     static final int MAX_LINE_BYTES = 16 << 10;
 
+    /** While a line may be one value of the mask, it is held back up to this size. No variable can be longer on Linux. */
+    private static final int MAX_HELD_BYTES = 128 << 10;
+
     private final Consumer<String> lines;
+    private final Mask mask;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+    private int cutAtBytes = MAX_LINE_BYTES;
 
     public LineStream(Consumer<String> lines) {
+        this(lines, Mask.NONE);
+    }
+
+    /** @param mask is not applied, but a long line is cut beside its values, so that it finds them in the pieces */
+    public LineStream(Consumer<String> lines, Mask mask) {
         this.lines = lines;
+        this.mask = mask;
     }
 
     @Override
@@ -22,10 +33,13 @@ public final class LineStream extends OutputStream {
         if (b == '\n') {
             endLine();
         } else if (b != '\r') {
-            line.write(b);
-            if (line.size() >= MAX_LINE_BYTES) {
+            boolean continuesCharacter = (b & 0xC0) == 0x80;
+            if (line.size() > MAX_HELD_BYTES) {
                 endLine();
+            } else if (line.size() >= cutAtBytes && !continuesCharacter) {
+                cutLine();
             }
+            line.write(b);
         }
     }
 
@@ -44,7 +58,19 @@ public final class LineStream extends OutputStream {
         }
     }
 
+    private void cutLine() {
+        String text = line.toString(StandardCharsets.UTF_8);
+        int end = mask.safeEnd(text);
+        if (end > 0) {
+            lines.accept(text.substring(0, end));
+            line.reset();
+            line.writeBytes(text.substring(end).getBytes(StandardCharsets.UTF_8));
+        }
+        cutAtBytes = line.size() + MAX_LINE_BYTES;
+    }
+
     private void endLine() {
+        cutAtBytes = MAX_LINE_BYTES;
         lines.accept(line.toString(StandardCharsets.UTF_8));
         line.reset();
     }

@@ -40,16 +40,28 @@ public final class Mask {
         return parts.isEmpty();
     }
 
-    public String apply(String text) {
+    /** The last index at which the beginning of a longer text can be cut without splitting a value. */
+    int safeEnd(String text) {
+        BitSet hidden = find(text);
+        parts.forEach(part -> hidden.set(text.length() - beginningBefore(text.length(), text, part, 1), text.length()));
+        return hidden.previousClearBit(text.length() - 1) + 1;
+    }
+
+    private BitSet find(String text) {
         BitSet hidden = new BitSet(0);
         for (String part : parts) {
             for (int at = text.indexOf(part); at >= 0; at = text.indexOf(part, at + 1)) {
                 hidden.set(at, at + part.length());
             }
-            if (text.endsWith(CUT)) {
-                int end = text.length() - CUT.length();
-                hidden.set(end - beginningBefore(end, text, part), end);
-            }
+        }
+        return hidden;
+    }
+
+    public String apply(String text) {
+        BitSet hidden = find(text);
+        if (text.endsWith(CUT)) {
+            int end = text.length() - CUT.length();
+            parts.forEach(part -> hidden.set(end - beginningBefore(end, text, part, MIN_VALUE_CHARS), end));
         }
         if (hidden.isEmpty()) {
             return text;
@@ -64,8 +76,8 @@ public final class Mask {
     }
 
     /** The length of the longest beginning of the part that the text has right before the index; 0 if it is too short. */
-    private static int beginningBefore(int end, String text, String part) {
-        for (int length = Math.min(part.length(), end); length >= MIN_VALUE_CHARS; length--) {
+    private static int beginningBefore(int end, String text, String part, int minChars) {
+        for (int length = Math.min(part.length(), end); length >= minChars; length--) {
             if (text.regionMatches(end - length, part, 0, length)) {
                 return length;
             }
