@@ -33,10 +33,10 @@ public record ToolchainBuild(ImagePulls pulls, ImageStore store) {
             throws IOException, PackingException, InterruptedException {
         ImageOptions pulled = pull(workspace, reference, sender);
         Containers containers = workspace.host().containers();
-        workspace.await(containers.fetch(pulled));
+        workspace.await(containers.fetch(sender.project(), pulled));
         String architecture = containers.support().architecture();
         String manifest = pulled.manifests().get(architecture);
-        try (UnpackedImage image = containers.open(pulled)) {
+        try (UnpackedImage image = containers.open(sender.project(), pulled)) {
             ToolchainShell shell = new ToolchainShell(workspace, image, reference);
             ToolchainImage.Traits traits = shell.traits();
             for (Language language : plan.needs().stream().map(ToolchainNeed::language).distinct().toList()) {

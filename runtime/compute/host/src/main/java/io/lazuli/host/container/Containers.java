@@ -24,17 +24,20 @@ import java.util.stream.Collectors;
 /** Knows whether a node can run images, and keeps their layers. It starts no process until it is asked to. Any thread. */
 public final class Containers {
 
-    /** A fetch may take minutes, so it stays out of shared pools. There is at most one for each image. */
+    /** A fetch may take minutes, so it stays out of shared pools. There is at most one for each project and image. */
     private static final Executor FETCHER = task -> Thread.ofPlatform().daemon().name("image-fetch").start(task);
 
     private final Optional<ImageLayers> layers;
     private final Executor blocking;
     private final Runnable onChange;
-    private final Map<String, CompletableFuture<Void>> fetches = new ConcurrentHashMap<>();
+    private final Map<Fetch, CompletableFuture<Void>> fetches = new ConcurrentHashMap<>();
     /** By the digest of their package. */
     private final Map<String, Set<String>> usedManifests = new ConcurrentHashMap<>();
     private volatile ImageSupport support = ImageSupport.UNTRIED;
     private volatile boolean checked;
+
+    /** Projects do not share one, or one would wait in the other's queue of layers. */
+    private record Fetch(String project, String manifest) {}
 
     /** @param onChange is run when {@link #support} has changed */
     public Containers(Optional<ImageLayers> layers, Executor blocking, Runnable onChange) {
@@ -95,29 +98,29 @@ public final class Containers {
     }
 
     /** Completes when the image's layers are on this node. It fails with a {@link StartFailure}. */
-    public CompletionStage<Void> fetch(ImageOptions image) {
+    public CompletionStage<Void> fetch(String project, ImageOptions image) {
         return check().thenCompose(found -> {
             if (!found.problem().isEmpty()) {
                 throw new StartFailure(StartFailure.Kind.NO_SANDBOX, "the node cannot run images: " + found.problem());
             }
             return fetches.computeIfAbsent(
-                    manifestOf(image), manifest -> CompletableFuture.runAsync(() -> unpack(manifest), FETCHER));
+                    new Fetch(project, manifestOf(image)), fetch -> CompletableFuture.runAsync(() -> unpack(fetch), FETCHER));
         });
     }
 
-    private void unpack(String manifest) {
+    private void unpack(Fetch fetch) {
         try {
-            layers.orElseThrow().acquire(manifest).close();
+            layers.orElseThrow().acquire(fetch.project(), fetch.manifest()).close();
         } catch (IOException e) {
             throw StartFailure.of("the node cannot get the image", e);
         } finally {
-            fetches.remove(manifest);
+            fetches.remove(fetch);
         }
     }
 
     /** It blocks, but not for long after {@link #fetch}. */
-    public UnpackedImage open(ImageOptions image) throws IOException {
-        return layers.orElseThrow().acquire(manifestOf(image));
+    public UnpackedImage open(String project, ImageOptions image) throws IOException {
+        return layers.orElseThrow().acquire(project, manifestOf(image));
     }
 
     private String manifestOf(ImageOptions image) {

@@ -13,17 +13,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -34,8 +29,6 @@ import org.slf4j.LoggerFactory;
 public final class ImageLayers {
 
     private static final Logger LOG = LoggerFactory.getLogger(ImageLayers.class);
-    private static final int MAX_UNPACKING = 2;
-    private static final int MAX_WAITING_LAYERS = 256;
     private static final long MAX_WAIT_MINUTES = 60;
     /** Of the whole JVM, as the holds are: an agent that has ended may still sweep while its successor starts runs. */
     private static final Object HOLDING = new Object();
@@ -44,11 +37,8 @@ public final class ImageLayers {
     private final ImageSource source;
     private final LayerDisk disk;
     private final Supplier<IdSpace> ids;
-    private final Map<Path, Future<?>> unpacking = new ConcurrentHashMap<>();
+    private final LayerScheduler scheduler = new LayerScheduler();
     private final Set<Path> usedSinceSweep = ConcurrentHashMap.newKeySet();
-    /** A layer is finished even if its run has given up, so that the next run gets further. */
-    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(MAX_UNPACKING, MAX_UNPACKING, 1, TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(MAX_WAITING_LAYERS), Thread.ofPlatform().daemon().name("image-layers").factory());
 
     /** It does not block. @param data the node's data directory */
     public ImageLayers(Path data, ImageSource source, LayerDisk disk) {
@@ -60,11 +50,14 @@ public final class ImageLayers {
         this.source = source;
         this.disk = disk;
         this.ids = ids;
-        threads.allowCoreThreadTimeOut(true);
     }
 
-    /** Asks the source only for what the node lacks. All layers have one parent directory. An interrupt ends the wait. */
-    public UnpackedImage acquire(String manifestDigest) throws IOException {
+    /**
+     * Asks the source only for what the node lacks. All layers have one parent directory. An interrupt ends the wait.
+     *
+     * @param project in whose turns the missing layers are unpacked
+     */
+    public UnpackedImage acquire(String project, String manifestDigest) throws IOException {
         Holds holds = new Holds();
         try {
             holds.add(files.manifestPath(manifestDigest));
@@ -72,7 +65,7 @@ public final class ImageLayers {
             List<Path> paths = layerPaths(image);
             paths.forEach(holds::add);
             for (Blob layer : image.layers()) {
-                awaitUnpacked(layer);
+                awaitUnpacked(project, layer);
             }
             if (image.layers().isEmpty()) {
                 Files.createDirectories(files.emptyPath());
@@ -116,17 +109,18 @@ public final class ImageLayers {
         return List.copyOf(visible);
     }
 
-    private void awaitUnpacked(Blob layer) throws IOException {
+    private void awaitUnpacked(String project, Blob layer) throws IOException {
         Path path = files.layerPath(layer, ids.get());
         try {
             if (!Files.isDirectory(path)) {
-                unpacking.computeIfAbsent(path, any -> threads.submit(() -> unpack(layer, path)))
+                scheduler.submit(project, path, () -> unpack(layer, path))
+                        .orElseThrow(() -> new IOException("the node is busy with the layers of project '" + project + "'"))
                         .get(MAX_WAIT_MINUTES, TimeUnit.MINUTES);
             }
         } catch (ExecutionException e) {
             String reason = Optional.ofNullable(e.getCause().getMessage()).orElse(e.getCause().toString());
             throw new IOException("the layer " + layer.digest() + " cannot be unpacked: " + reason.replaceAll("\\p{C}", "?"), e);
-        } catch (RejectedExecutionException | TimeoutException e) {
+        } catch (TimeoutException e) {
             throw new IOException("the node is busy with the layers of images", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -144,8 +138,6 @@ public final class ImageLayers {
         } catch (IOException e) {
             LOG.warn("Cannot unpack the layer {}", layer.digest(), e);
             throw e;
-        } finally {
-            unpacking.remove(path);
         }
     }
 

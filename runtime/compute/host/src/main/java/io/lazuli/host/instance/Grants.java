@@ -43,7 +43,8 @@ public record Grants(
             return grant(spec, earlier);
         }
         // The layers come first, because keys and passwords may change during a long fetch.
-        return containers.fetch(spec.options().image()).thenCombine(networks.prepare(), (fetched, problem) -> spec)
+        return containers.fetch(spec.tenancy().project(), spec.options().image())
+                .thenCombine(networks.prepare(), (fetched, problem) -> spec)
                 .thenCompose(ready -> grant(ready, earlier)).thenApply(grant -> grant.with(containers));
     }
 

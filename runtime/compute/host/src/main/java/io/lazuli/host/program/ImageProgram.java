@@ -55,7 +55,8 @@ final class ImageProgram implements Program {
 
     @Override
     public String run(Supervisor supervisor) throws IOException, InvalidPackageException, InterruptedException {
-        try (UnpackedImage image = code.grant().containers().orElseThrow().open(options);
+        String project = code.grant().network().orElseThrow().spec().tenancy().project();
+        try (UnpackedImage image = code.grant().containers().orElseThrow().open(project, options);
                 RunIdentity.Admission admission = code.grant().identity().admit();
                 NetworkNamespace network = code.openNetwork(admission);
                 Container container = new Container(network, code.place().makeWorkDirectory().toAbsolutePath())) {

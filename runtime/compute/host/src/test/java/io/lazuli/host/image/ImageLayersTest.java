@@ -5,17 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.ids.TestIdSpaces;
+import io.lazuli.packing.image.Digests;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
 import io.lazuli.testsupport.TestTar;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 @Needs({Prerequisite.BUBBLEWRAP, Prerequisite.USER_NAMESPACES})
 class ImageLayersTest extends LayerFixture {
@@ -29,15 +34,44 @@ class ImageLayersTest extends LayerFixture {
         String second = image(base, new TestTar().file("b", "b").bytes());
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (Future<UnpackedImage> run : Stream.of(first, second, first, second)
-                    .map(digest -> threads.submit(() -> node.acquire(digest))).toList()) {
+                    .map(digest -> threads.submit(() -> node.acquire(PROJECT, digest))).toList()) {
                 run.get().close();
             }
         }
         images.clear();
-        try (UnpackedImage image = startNode().acquire(second)) {
+        try (UnpackedImage image = startNode().acquire(PROJECT, second)) {
             assertEquals(CONFIG, image.config());
         }
         assertEquals(2, fetches.get());
+    }
+
+    @Test
+    @Timeout(120)
+    void anImageIsUnpackedWhileTheLayersOfAnotherProjectHang() throws Exception {
+        ImageLayers node = startNode();
+        CountDownLatch hanging = new CountDownLatch(LayerQueue.THREADS);
+        CompletableFuture<Void> resumed = new CompletableFuture<>();
+        beforeFetch = layer -> {
+            if (!layer.digest().equals(Digests.of(base))) {
+                hanging.countDown();
+                resumed.join();
+            }
+        };
+        List<String> slow = Stream.of("a", "b", "c").map(name -> image(new TestTar().file(name, "").bytes(), base)).toList();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<UnpackedImage>> runs = slow.stream().map(one -> threads.submit(() -> node.acquire("slow", one))).toList();
+            try {
+                hanging.await();
+                node.acquire(PROJECT, image(base)).close();
+                assertEquals(LayerQueue.THREADS + 1, fetches.get());
+            } finally {
+                resumed.complete(null);
+            }
+            for (Future<UnpackedImage> run : runs) {
+                run.get().close();
+            }
+        }
+        assertEquals(slow.size() + 1, fetches.get());
     }
 
     @Test
@@ -45,10 +79,10 @@ class ImageLayersTest extends LayerFixture {
         ImageLayers node = startNode();
         String digest = image(base);
         blobs.replaceAll((key, bytes) -> new TestTar().gzip());
-        assertTrue(assertThrows(IOException.class, () -> node.acquire(digest)).getMessage().contains("do not match"));
+        assertTrue(assertThrows(IOException.class, () -> node.acquire(PROJECT, digest)).getMessage().contains("do not match"));
         blobs.replaceAll((key, bytes) -> base);
         shell("sed -i s/app/ape/ host/layers/*.image");
-        try (UnpackedImage image = node.acquire(digest)) {
+        try (UnpackedImage image = node.acquire(PROJECT, digest)) {
             assertEquals(CONFIG, image.config());
         }
     }
@@ -56,7 +90,7 @@ class ImageLayersTest extends LayerFixture {
     @Test
     void otherIdsGetTheirOwnCopy() throws IOException {
         int copies = ids.hasSubordinateIds() ? 2 : 1;
-        startNode().acquire(image(base)).close();
+        startNode().acquire(PROJECT, image(base)).close();
         ids = TestIdSpaces.withOwnId();
         assertEquals("0", inOverlay("stat -c %u private", base));
         assertEquals(copies, fetches.get());
@@ -66,7 +100,7 @@ class ImageLayersTest extends LayerFixture {
     void layersStayWhileTheyAreOpenRecentOrKept() throws IOException {
         ImageLayers node = startNode();
         String digest = image(base);
-        UnpackedImage image = node.acquire(digest);
+        UnpackedImage image = node.acquire(PROJECT, digest);
         startNode().sweep(Set.of());
         node.sweep(Set.of());
         image.close();

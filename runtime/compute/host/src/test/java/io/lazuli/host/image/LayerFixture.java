@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node's data directory, and a cloud's images in memory. */
 abstract class LayerFixture implements ImageSource {
 
+    static final String PROJECT = "shop";
     static final long RESERVE_BYTES = 1 << 20;
     static final ImageConfig CONFIG = new ImageConfig(List.of("/app"), List.of(), Map.of("A", "é\n"), "/", "7", "", List.of(80),
             List.of(), ImageConfig.HealthCheck.NONE);
@@ -31,6 +33,7 @@ abstract class LayerFixture implements ImageSource {
     final Map<String, PlatformImage> images = new ConcurrentHashMap<>();
     final AtomicInteger fetches = new AtomicInteger();
     volatile long freeBytes = 1L << 30;
+    volatile Consumer<Blob> beforeFetch = layer -> { };
     IdSpace ids = IdSpace.get();
     @TempDir
     Path data;
@@ -48,6 +51,7 @@ abstract class LayerFixture implements ImageSource {
     @Override
     public void fetch(Blob layer, OutputStream target) throws IOException {
         fetches.incrementAndGet();
+        beforeFetch.accept(layer);
         target.write(blobs.get(layer.digest()));
     }
 
@@ -65,7 +69,7 @@ abstract class LayerFixture implements ImageSource {
 
     /** What a script prints in an overlay of these layers. */
     String inOverlay(String script, byte[]... layers) throws IOException {
-        try (UnpackedImage image = startNode().acquire(image(layers))) {
+        try (UnpackedImage image = startNode().acquire(PROJECT, image(layers))) {
             String lower = image.layers().reversed().stream().map(Path::toString).collect(Collectors.joining(":"));
             return shell("mkdir -p root; mount -t overlay -o userxattr,lowerdir=" + lower + ":root o root; cd root; " + script);
         }

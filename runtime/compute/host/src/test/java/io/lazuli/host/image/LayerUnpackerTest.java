@@ -114,7 +114,7 @@ class LayerUnpackerTest extends LayerFixture {
     }
 
     private void assertRefused(String reason, byte[] layer) {
-        String message = assertThrows(IOException.class, () -> startNode().acquire(image(layer))).getMessage();
+        String message = assertThrows(IOException.class, () -> startNode().acquire(PROJECT, image(layer))).getMessage();
         assertTrue(message.contains(reason), message);
     }
 
