@@ -30,6 +30,7 @@ abstract class TeamTests extends ConsoleTests {
         button("New project").click();
         dialog().getByLabel("Name").fill("garden");
         dialog().getByLabel("Most instances").fill("7");
+        dialog().getByLabel("Most databases").fill("3");
         dialog().getByLabel("in a sandbox").uncheck();
         assertThat(dialog()).containsText("can take over the cloud");
         dialogButton("Create").click();
@@ -37,6 +38,7 @@ abstract class TeamTests extends ConsoleTests {
         closeTheWarningThatTeamsAreNotKeptApart();
         open("/projects/garden");
         assertThat(page.getByText("of at most 7")).isVisible();
+        assertThat(page.getByText("of at most 3")).isVisible();
         assertThat(page.getByText("Its code shares the network of the nodes")).isVisible();
         open("/storage");
         assertThat(row("devstoreaccount1")).isVisible();

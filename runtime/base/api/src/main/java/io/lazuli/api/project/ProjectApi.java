@@ -43,7 +43,7 @@ public final class ProjectApi {
             "Moves a storage account to another project; the caller must own both").on(Target.ACCOUNT);
 
     /** The bytes of a quota must fit into a long. */
-    private static final long MAX_STORAGE_MIB = Long.MAX_VALUE >> 20;
+    static final long MAX_STORAGE_MIB = Long.MAX_VALUE >> 20;
 
     private ProjectApi() {}
 

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * How much projects use of their quotas of storage. Measuring takes requests to other nodes, so only what has a quota is measured.
+ * How much projects use of their quotas of storage. Measuring asks other nodes, so only what has a quota is measured.
  *
  * @param used by project
  */
