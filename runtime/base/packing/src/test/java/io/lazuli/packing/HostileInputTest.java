@@ -61,7 +61,8 @@ class HostileInputTest {
     public static final class Properties {
 
         private static final int TEXT_CHARS = 250 << 10;
-        private static final String[] JSON = {"[", "{\"a\":", "{},", "[],", "\"k<n>\":1,", "9", "1e9", "\"", "\\u0000", "/*", "]"};
+        private static final String[] JSON =
+                {"[", "{\"a\":", "{},", "[],", "\"k<n>\":1,", "9", "1e9", "\"", "\\u0000", "/*", "]"};
 
         private Properties() {}
 
@@ -145,9 +146,9 @@ class HostileInputTest {
             assertRefused(PackingException.class, "expand to more than",
                     () -> dockerfile(start + repeat("ARG K<n>=$K<p>$K<p>\n", 30 + random.nextInt(99))));
             for (int round = 0; round < 10; round++) {
-                String text = start + "ENV A=" + HostileText.of(random, TEXT_CHARS, "\nARG K<n>=$K<p>$K<p>", "\nENV A=$A$A", "$K0",
-                        "${N:-", "${N:-\"", "}", "\\\n", " ", "\nFROM s<p> AS s<n>", "\nWORKDIR a", "\nCMD ", "[", "\nRUN <<E",
-                        "\nCOPY --from=s0 a b", "\nRUN --mount=type=cache,target=a true", "\nEXPOSE <n>");
+                String text = start + "ENV A=" + HostileText.of(random, TEXT_CHARS, "\nARG K<n>=$K<p>$K<p>", "\nENV A=$A$A",
+                        "$K0", "${N:-", "${N:-\"", "}", "\\\n", " ", "\nFROM s<p> AS s<n>", "\nWORKDIR a", "\nCMD ", "[",
+                        "\nRUN <<E", "\nCOPY --from=s0 a b", "\nRUN --mount=type=cache,target=a true", "\nEXPOSE <n>");
                 survive(PackingException.class, () -> dockerfile(text));
             }
         }
@@ -217,7 +218,8 @@ class HostileInputTest {
                 deep.file(i + "/a".repeat(99), "");
             }
             assertRefused(PackingException.class, "200000 files", () -> pack(directory, deep.gzip()));
-            TestTar plain = new TestTar().file("index.html", "x").symlink("b".repeat(150), "index.html").hardLink("c", "index.html");
+            TestTar plain = new TestTar().file("index.html", "x").symlink("b".repeat(150), "index.html")
+                    .hardLink("c", "index.html");
             for (int round = 0; round < 60; round++) {
                 survive(PackingException.class, () -> pack(directory, damaged(random, plain.bytes())));
                 survive(PackingException.class, () -> pack(directory, damaged(random, plain.gzip())));
@@ -298,11 +300,13 @@ class HostileInputTest {
         }
 
         public static void cron(Random random, Path directory) {
-            List<String> items = List.of("*", "*/1", "*/7", "0", "2", "29", "30", "31", "1-5", "sun", "9999", "1,".repeat(45) + "1");
+            List<String> items =
+                    List.of("*", "*/1", "*/7", "0", "2", "29", "30", "31", "1-5", "sun", "9999", "1,".repeat(45) + "1");
             int accepted = 0;
             for (int round = 0; round < 2_000; round++) {
                 String text = round % 100 == 0 ? HostileText.of(random, TEXT_CHARS, "*", " ", "1,", "1-", "/")
-                        : Stream.generate(() -> items.get(random.nextInt(items.size()))).limit(5).collect(Collectors.joining(" "));
+                        : Stream.generate(() -> items.get(random.nextInt(items.size()))).limit(5)
+                                .collect(Collectors.joining(" "));
                 long after = random.nextLong(4_000_000_000_000L);
                 try {
                     assertTrue(CronSchedule.parse(text, ZoneId.of("Australia/Lord_Howe")).nextMillis(after) > after, text);

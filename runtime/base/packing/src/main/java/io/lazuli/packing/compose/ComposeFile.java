@@ -26,6 +26,8 @@ public final class ComposeFile {
     private static final int MAX_SERVICES = 100;
     private static final int MAX_NAME_CHARS = 63;
     private static final String PROJECT_NAME = "COMPOSE_PROJECT_NAME";
+    /** It starts only at the first of several blanks, so it takes linear time. */
+    private static final Pattern COMMA = Pattern.compile("(?:(?<!\\s)\\s++)?,\\s*+");
     private static final Pattern EXTENSION = Pattern.compile("(?i)\\.ya?ml$");
 
     private final ComposeFolder folder;
@@ -82,7 +84,7 @@ public final class ComposeFile {
                 .filter(Files::exists).forEach(other -> top.warn(other + " is ignored; to use it, " + UnsupportedKeys.FLATTEN));
         top.get("include").ifPresent(include -> include.refuse("cannot be honoured; " + UnsupportedKeys.FLATTEN));
         readServices(top, profiles.isEmpty()
-                ? List.of(folder.variables().getOrDefault("COMPOSE_PROFILES", "").split("(?<!\\s)\\s*+,\\s*+|,\\s*+")) : profiles);
+                ? List.of(COMMA.split(folder.variables().getOrDefault("COMPOSE_PROFILES", ""))) : profiles);
         top.forEachKey(entry -> {
             switch (entry.key()) {
                 case "name", "services", "volumes", "configs", "secrets", "include" -> { }

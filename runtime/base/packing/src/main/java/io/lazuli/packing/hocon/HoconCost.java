@@ -60,7 +60,7 @@ final class HoconCost {
             unresolved |= parse(inner);
         }
         Key key = value.key;
-        long merges = value.objects - (value == key.values.getFirst() ? 1 : 0);
+        long merges = value.objects - (value == key.values.getFirst() ? 1L : 0L);
         steps += Math.max(0, merges) * key.children.size() + (key.layered ? key.values.size() / 2 : 0)
                 + (value.pieces - 1L) * (value.chars + (long) Integer.BYTES * value.inner.size()) / CHARS_PER_STEP;
         results += unresolved ? value.inner.size() + value.pieces : 0;
@@ -99,7 +99,8 @@ final class HoconCost {
         }
         for (Substitution substitution : value.substitutions) {
             if (substitution.resolving) {
-                cyclic |= substituting != value || value.substitutions.size() + value.count > 2 && !value.appends;
+                // A lone reference to the own key, as in a first +=, makes the resolver forget nothing.
+                cyclic |= substituting != value || (value.substitutions.size() + value.count > 2 && !value.appends);
                 steps++;
                 continue;
             }

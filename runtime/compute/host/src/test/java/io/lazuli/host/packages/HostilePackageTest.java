@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigException;
+import io.lazuli.packing.Packed;
+import io.lazuli.packing.Packer;
+import io.lazuli.packing.PackingException;
 import io.lazuli.testsupport.HostileText;
 import io.lazuli.testsupport.SmallHeap;
 import io.lazuli.testsupport.TestSeed;
@@ -56,6 +59,14 @@ class HostilePackageTest {
             assertRefused("expands to more than", () -> manifest(WEB, Map.of("depends-on", "[x]\n" + doubling)));
             assertThrows(ConfigException.class, () -> RoleQuantities.of(WEB + doubling));
             assertThrows(ConfigException.class, () -> RoleQuantities.hasSizing(WEB + doubling));
+        }
+
+        public static void aLongProcfileIsRefused(Random random, Path directory) throws IOException, PackingException {
+            Path folder = Files.createDirectory(directory.resolve("app"));
+            Files.writeString(folder.resolve("Procfile"), repeat("w<n>:x\n", 5_000 + random.nextInt(20_000)));
+            try (Packed packed = Packer.pack(folder, directory)) {
+                assertRefused("more than", () -> RolePackage.read(packed.file(), directory));
+            }
         }
 
         public static void sizesAreNotMultipliedOut(Random random, Path directory) throws InvalidPackageException {
