@@ -24,6 +24,10 @@ final class DiskWatch {
     /** While the disk has ample room, files are measured so often, and in at most one part in so many of the time. */
     private static final Duration AMPLE_INTERVAL = Duration.ofSeconds(30);
     private static final int AMPLE_PAUSE_FACTOR = 100;
+    /** They are also measured when one part in so many of the free space is gone, so that the baseline is never far off. */
+    private static final int LOSS_PARTS = 10;
+    /** A warning waits for so many looks at a low disk. Until a new process has been sampled, its deleted files are not seen. */
+    private static final int LOOKS_BEFORE_WARNING = 6;
     /** By then a node has found its volumes. Until they are measured, they count as new. */
     private static final Duration FIRST_DELAY = Duration.ofSeconds(10);
     /** The logs of roles get one part in so many of the disk, or of the reserve while the disk is low. */
@@ -39,7 +43,9 @@ final class DiskWatch {
     private final DiskJudge judge;
     private long nextMeasurementNanos = Clock.system().nanos() + FIRST_DELAY.toNanos();
     private boolean hasLooked;
-    private boolean wasLow;
+    private long measuredFreeBytes;
+    /** In a row, up to {@link #LOOKS_BEFORE_WARNING}. */
+    private int lowLooks;
 
     private DiskWatch(DiskNeeds needs, NodeId node, RoleFiles files, Path logs) {
         this.needs = needs;
@@ -57,7 +63,7 @@ final class DiskWatch {
             return Behaviors.receiveMessage(tick -> {
                 long beginNanos = Clock.system().nanos();
                 watch.look().ifPresent(stop);
-                long pauseNanos = watch.wasLow ? PAUSE_FACTOR * (Clock.system().nanos() - beginNanos) : 0;
+                long pauseNanos = watch.lowLooks > 0 ? PAUSE_FACTOR * (Clock.system().nanos() - beginNanos) : 0;
                 timers.startSingleTimer(Tick.LOOK, Duration.ofNanos(Math.max(interval.toNanos(), pauseNanos)));
                 return Behaviors.same();
             });
@@ -68,7 +74,8 @@ final class DiskWatch {
         long freeBytes = needs.disk().freeBytes();
         boolean isFirst = !hasLooked;
         hasLooked = true;
-        if (judge.isLow(freeBytes) || wasLow || Clock.system().nanos() - nextMeasurementNanos >= 0) {
+        if (judge.isLow(freeBytes) || lowLooks > 0 || freeBytes < measuredFreeBytes - measuredFreeBytes / LOSS_PARTS
+                || Clock.system().nanos() - nextMeasurementNanos >= 0) {
             return judge(measure(freeBytes));
         }
         // A node starts without working directories, and does not know its volumes yet.
@@ -76,10 +83,12 @@ final class DiskWatch {
     }
 
     private Optional<FileOwner> judge(DiskJudge.Look look) {
+        measuredFreeBytes = look.freeBytes();
+        lowLooks = judge.isLow(look.freeBytes()) ? Math.min(lowLooks + 1, LOOKS_BEFORE_WARNING) : 0;
         DiskJudge.Verdict verdict = judge.judge(look);
         if (verdict.named().isEmpty()) {
             needs.warnings().clear(CAUSE);
-        } else {
+        } else if (lowLooks == LOOKS_BEFORE_WARNING) {
             needs.warnings().raise(CAUSE, warning(verdict.named(), look));
         }
         return verdict.toStop();
@@ -95,9 +104,7 @@ final class DiskWatch {
         long endNanos = Clock.system().nanos();
         nextMeasurementNanos = endNanos + Math.max(AMPLE_INTERVAL.toNanos(), AMPLE_PAUSE_FACTOR * (endNanos - beginNanos));
         // The room is read again. Otherwise a baseline could have files whose room is lost only later, and they would not count.
-        DiskJudge.Look look = new DiskJudge.Look(needs.disk().freeBytes(), bytes);
-        wasLow = judge.isLow(look.freeBytes());
-        return look;
+        return new DiskJudge.Look(needs.disk().freeBytes(), bytes);
     }
 
     /** Sizes are rounded down to a power of two, because each new text is logged and sent to all nodes. */

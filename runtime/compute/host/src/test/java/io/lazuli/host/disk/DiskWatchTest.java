@@ -52,6 +52,25 @@ class DiskWatchTest {
     }
 
     @Test
+    void aRoleThatHasGrownWhileTheDiskWasAmpleIsNotStoppedForAnothersSuddenGrowth() throws IOException {
+        Files.write(Files.createDirectories(host.resolve("instances/wiki.large.1")).resolve("data"), new byte[12 << 20]);
+        Path greedy = Files.createDirectories(host.resolve("instances/shop.greedy.1")).resolve("data");
+        Queue<Long> earlyFreeBytes = new ArrayDeque<>(List.of(24 * MIB, 12 * MIB, 12 * MIB));
+        DiskNeeds needs = new DiskNeeds(() -> {
+            if (earlyFreeBytes.isEmpty() && Files.notExists(greedy)) {
+                Files.write(greedy, new byte[9 << 20]);
+            }
+            return Objects.requireNonNullElse(earlyFreeBytes.poll(), 3 * MIB);
+        }, 4 * MIB, new NodeWarnings(), filled -> CompletableFuture.completedStage(true));
+        TestProbe<FileOwner> stopped = kit.createTestProbe();
+
+        kit.spawn(DiskWatch.create(needs, new NodeId("node-1"), new RoleFiles(host, Map::of, Map::of), host.resolve("log"),
+                Duration.ofMillis(10), stopped.ref()::tell));
+
+        stopped.expectMessage(Duration.ofSeconds(30), new FileOwner("shop", "greedy"));
+    }
+
+    @Test
     void onALowDiskLogsKeepAQuarterOfTheReserve() throws IOException {
         Path logs = Files.createDirectories(host.resolve("log/instances/shop"));
         Path flooded = Files.write(logs.resolve("web.0.log"), new byte[2 << 20]);

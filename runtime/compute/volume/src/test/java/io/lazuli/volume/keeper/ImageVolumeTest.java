@@ -91,7 +91,7 @@ class ImageVolumeTest {
         byte[] header = TarWriter.header(new TarEntry(new byte[] {'a'}, TarEntry.FILE, 0600, 0, 0, new byte[0], 999, 999));
         var tar = new ByteArrayInputStream(Arrays.copyOf(header, 3 * header.length));
         return Snapshot.of(0, Cause.MANUAL,
-                TarImport.store(cloud.packs, Optional.empty(), "", tar, 1_000, true, cloud.level, directory), "", "");
+                TarImport.store(cloud.packs, Optional.empty(), "", tar, 1_000, true, cloud.level, directory, "default"), "", "");
     }
 
     static void follow(Path directory) throws Exception {

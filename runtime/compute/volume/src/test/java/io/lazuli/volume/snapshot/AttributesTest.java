@@ -146,7 +146,7 @@ class AttributesTest extends VolumeFixture {
     @Test
     void valuesThatChangeOftenLeaveASmallSpoolAndTheOthersIntact() throws IOException {
         Path busy = writeFile("busy", 10);
-        try (Index index = new Index(data, state, new VolumeOwners(temp.resolve("ids")), SMALL)) {
+        try (Index index = new Index(data, state, new VolumeOwners(temp.resolve("ids")), "red", SMALL)) {
             index.tree.keepAttributes();
             for (int round = 0; round < 1000; round++) {
                 TestAttributes.set(busy, "user.a", Trees.bytes(random, 3000));
@@ -157,7 +157,7 @@ class AttributesTest extends VolumeFixture {
             }
             assertTrue(index.tree.spool.lengthBytes() < AttributeSpool.TOLERATED_GARBAGE_BYTES + 50_000);
             index.tree.checkAttributes();
-            try (Capture capture = new Capture(List.of(new DirectoryCapture(index, packs, base)), writers)) {
+            try (Capture capture = new Capture(List.of(new DirectoryCapture(index, packs, base)), writers, "red")) {
                 trackedCopy.restore(packs, capture.run().getFirst());
             }
         }
