@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -300,6 +301,27 @@ class DockerBuildTest {
                 """));
         assertEquals("101:102 101", files.get("app/user"));
         assertTrue(files.keySet().containsAll(List.of(".wh.old", "nested")), files.toString());
+    }
+
+    @Test
+    @Needs(Prerequisite.MOUNTS)
+    void theLimitsOfABuildCoverItsFilesInMemoryAndItsProcesses(@TempDir Path home) throws Exception {
+        new JvmOfUser(65_534, List.of("200000:65536")).run(home, DockerBuildTest.class, "exceedLimitsAsThisUser");
+    }
+
+    static void exceedLimitsAsThisUser(Path home) throws Exception {
+        DockerNode own = new DockerNode(home, "builds { max-memory = 200MiB, timeout = 2m },"
+                + " host { room.sample-interval = 100ms, sandbox.max-processes = 200 }");
+        String fill = "head -c 300000000 /dev/zero >%s/a; sleep 600";
+        ActorTestKit kit = own.startSampler();
+        try {
+            own.build(FROM + "RUN mkdir -m 700 /closed && grep 'Max processes  *200  *200 ' /proc/self/limits");
+            assertHas(own.run(FROM + "RUN " + fill.formatted("/dev/shm")), "the node killed it at its limit of 200 MiB");
+            assertHas(own.run(FROM + "RUN mkdir -m 700 /closed\nRUN --mount=type=tmpfs,target=/closed/t,size=0 "
+                    + fill.formatted("/closed/t")), "the node killed it at its limit of 200 MiB");
+        } finally {
+            kit.shutdownTestKit();
+        }
     }
 
     @Test

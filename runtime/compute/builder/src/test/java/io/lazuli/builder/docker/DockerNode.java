@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 
 /** Builds Dockerfiles with the machine's buildah, in a network without a link. A test changes the fields between builds. */
 final class DockerNode {
@@ -71,6 +72,10 @@ final class DockerNode {
 
     ImageLock.Entry build(String dockerfile) throws Exception {
         return buildAll(dockerfile).get("web");
+    }
+
+    ActorTestKit startSampler() {
+        return node.startSampler();
     }
 
     String log() {

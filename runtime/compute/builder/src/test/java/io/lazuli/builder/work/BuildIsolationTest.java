@@ -6,9 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.typesafe.config.ConfigFactory;
 import io.lazuli.host.Tenancy;
-import io.lazuli.host.room.ResourceSampler;
 import io.lazuli.packing.recipe.Language;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
@@ -80,10 +78,11 @@ class BuildIsolationTest {
     @Test
     void withoutCgroupsTheNodeDoes() throws Exception {
         BuildNode node = new BuildNode(directory, "host.room.sample-interval = 100ms, builds.max-memory = 32MiB");
-        ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString("pekko.actor.provider = local"));
+        ActorTestKit kit = node.startSampler();
         try {
-            kit.spawn(ResourceSampler.create(node.executor.host().resources()));
             assertFails("node killed it at its limit of 32 MiB; raise lazuli.builds.max-memory", node.script(job(false), HOG));
+            assertFails("node killed it at its limit of 32 MiB",
+                    node.script(job(true), "head -c 60M /dev/zero >/dev/shm/a; sleep 600"));
         } finally {
             kit.shutdownTestKit();
         }

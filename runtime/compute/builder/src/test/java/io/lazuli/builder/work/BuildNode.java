@@ -13,6 +13,7 @@ import io.lazuli.host.image.ImageSource;
 import io.lazuli.host.image.LayerDisk;
 import io.lazuli.host.program.ProgramVolumes;
 import io.lazuli.host.room.NodeResources;
+import io.lazuli.host.room.ResourceSampler;
 import io.lazuli.host.sandbox.Sandboxes;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.kernel.DataDisk;
@@ -31,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 
 /** The executor of a node without a cloud. Its processes are real, and its containers get networks without a link. */
 public final class BuildNode {
@@ -67,6 +69,13 @@ public final class BuildNode {
                 new NodeResources(host.room(), data), host.environment(), ProjectResources.NONE,
                 new ProgramVolumes(InstanceVolumes.NONE, data), disk);
         this.executor = new BuildExecutor(BuildLimits.of(config), data, () -> parts, clock, Runnable::run);
+    }
+
+    /** Watches the limits of builds until the kit is shut down. */
+    public ActorTestKit startSampler() {
+        ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString("pekko.actor.provider = local"));
+        kit.spawn(ResourceSampler.create(executor.host().resources()));
+        return kit;
     }
 
     /** Runs a script, and prints its log. The arguments are the directory, whether it gets a sandbox, and the script. */

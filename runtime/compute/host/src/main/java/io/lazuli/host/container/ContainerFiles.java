@@ -30,6 +30,8 @@ public final class ContainerFiles implements ServiceEntrypoint.ImageFiles {
      */
     static final String STAGE = "/dev/pts";
     static final String ROOT = STAGE + "/root";
+    /** Only its bind gets flags such as {@code noexec}. Here they would be locked, and buildah changes them for secrets. */
+    static final String SHARED_MEMORY = STAGE + "/shm";
 
     private static final String IMAGE_ROOTS = "/etc/ssl/certs/ca-certificates.crt";
     private static final String CGROUPS = "/sys/fs/cgroup";
@@ -144,9 +146,9 @@ public final class ContainerFiles implements ServiceEntrypoint.ImageFiles {
      * {@code chroot} or the mode of a directory.
      */
     void mountSharedMemory(long sizeBytes) throws IOException {
-        if (binds.putIfAbsent("/dev/shm", STAGE + "/shm") == null) {
+        if (binds.putIfAbsent("/dev/shm", SHARED_MEMORY) == null) {
             shell.run("its /dev/shm cannot be mounted", "mkdir shm",
-                    "mount -n -t tmpfs -o nosuid,nodev,noexec,mode=1777,size=" + sizeBytes + " shm shm",
+                    "mount -n -t tmpfs -o mode=1777,size=" + sizeBytes + " shm shm",
                     "chown " + owner(0, 0) + " shm");
         }
     }

@@ -92,7 +92,8 @@ record RuntimeConfig(ImageLaunch launch, ImageUser user, boolean subordinateIds,
                         "nosuid,noexec,newinstance,ptmxmode=666,mode=620" + (subordinateIds ? ",gid=5" : "")),
                 mount("/dev/mqueue", "mqueue", "mqueue", "nosuid,nodev,noexec")));
         // A path sorts before those below it.
-        new TreeMap<>(binds).forEach((path, source) -> mounts.add(mount(path, "bind", source, "bind")));
+        new TreeMap<>(binds).forEach((path, source) -> mounts.add(
+                mount(path, "bind", source, source.equals(ContainerFiles.SHARED_MEMORY) ? "bind,nosuid,nodev,noexec" : "bind")));
         return mounts;
     }
 

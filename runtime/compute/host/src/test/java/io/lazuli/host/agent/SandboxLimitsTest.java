@@ -9,11 +9,14 @@ import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeUse;
+import io.lazuli.host.ProjectResources;
 import io.lazuli.host.Resources;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.ScaleRule;
+import io.lazuli.host.SecretRef;
 import io.lazuli.host.Sizing;
+import io.lazuli.host.StorageAccess;
 import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.ids.SystemTool;
 import io.lazuli.testsupport.Area;
@@ -21,11 +24,17 @@ import io.lazuli.testsupport.JvmOfUser;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,6 +98,57 @@ class SandboxLimitsTest extends ImageFixture {
 
     private void awaitForksAtLimit(String key) {
         awaitLog(key, log -> log.matches("(?s).*forked=3[0-9]\\..*"));
+    }
+
+    /** The user has no other processes, which would count too. */
+    @Test
+    void sandboxesLeaveProcessesToTheNodeAndToOtherProjects(@TempDir Path home) throws Exception {
+        new JvmOfUser(64_987, List.of()).run(home, SandboxLimitsTest.class, "shareAsThisUser");
+    }
+
+    static void shareAsThisUser(Path home) throws Exception {
+        SystemTool.run(List.of("prlimit", "--pid", "" + ProcessHandle.current().pid(), "--nproc=1600"), PATIENCE);
+        SandboxLimitsTest test = new SandboxLimitsTest();
+        test.start();
+        try {
+            test.pack(Files.createDirectory(home.resolve("package")));
+            test.restartWith(WATCHED);
+            test.assertTheProjectWithMostProcessesYields();
+            test.assertTheLastQuarterIsTheNodes();
+        } finally {
+            test.kit.shutdownTestKit();
+        }
+    }
+
+    private void assertTheProjectWithMostProcessesYields() {
+        InstanceSpec largest = threads("calm/main/0", "b", 350);
+        assign(1, largest);
+        awaitLog("calm/main/0", log -> log.contains("started"));
+
+        assign(1, largest, threads(KEY, "a", 280), threads("shop/main/1", "a", 230), threads("shop/main/2", "a", 230));
+
+        awaitReport(report -> report.instances().stream().anyMatch(one -> one.lastError().contains("project a had the most")));
+        assertEquals("", await("calm/main/0", status -> true).lastError());
+        assign(1);
+        awaitReport(report -> report.instances().isEmpty());
+    }
+
+    private InstanceSpec threads(String key, String project, int count) {
+        return program(key, 0, "exec python3 -c \"import threading, time; [threading.Thread(target=time.sleep, args=[600]).start()"
+                + " for i in range(" + count + ")]; print('started', flush=True)\"")
+                .withTenancy(new Tenancy(project, Tenancy.DEFAULT.account(), true));
+    }
+
+    private void assertTheLastQuarterIsTheNodes() {
+        assign(1, program(0, "echo forking; while sleep 0.1; do :; done"));
+        awaitLog(KEY, log -> log.contains("forking"));
+        Semaphore end = new Semaphore(0);
+        try {
+            IntStream.range(0, 1_200).forEach(any -> Thread.ofPlatform().daemon().start(end::acquireUninterruptibly));
+            awaitLog(KEY, log -> log.matches("(?is).*(cannot fork|fork: ).*"));
+        } finally {
+            end.release(1_200);
+        }
     }
 
     @Test
@@ -160,6 +220,23 @@ class SandboxLimitsTest extends ImageFixture {
         Files.setPosixFilePermissions(old, PosixFilePermissions.fromString("rwxr-xr-x"));
         restartWith(WATCHED + ", lazuli.host.sandbox.program = \"" + old + "\"");
         assertKilled(program(32, "head -c 60M /dev/zero >/dev/shm/a" + SLEEP), "the node killed it at its limit of 32 MiB");
+    }
+
+    @Override
+    ProjectResources projectResources() {
+        ProjectResources ofImages = super.projectResources();
+        return new ProjectResources() {
+            @Override
+            public CompletionStage<StorageAccess> storage(Tenancy tenancy) {
+                return CompletableFuture.completedStage(
+                        new StorageAccess("none", List.of(URI.create("http://127.0.0.1:1/a")), "a", "a2V5"));
+            }
+
+            @Override
+            public CompletionStage<Optional<String>> secret(String project, SecretRef secret) {
+                return ofImages.secret(project, secret);
+            }
+        };
     }
 
     private void assertKilled(InstanceSpec spec, String reason) {

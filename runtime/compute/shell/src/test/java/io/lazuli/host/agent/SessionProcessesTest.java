@@ -27,6 +27,7 @@ import io.lazuli.packing.Packer;
 import io.lazuli.packing.ProcfileRules;
 import io.lazuli.shell.posix.PosixCalls;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.JvmOfUser;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
@@ -171,6 +172,33 @@ class SessionProcessesTest extends ImageFixture {
         startInstance(Place.SANDBOX);
         try (SessionCaller caller = exec("perl -e '$x = 1 x 150e6; sleep'")) {
             assertTrue(caller.exit().reason().startsWith("out of memory"), caller.exit().toString());
+        }
+    }
+
+    @Test
+    @Needs({Prerequisite.MOUNTS, Prerequisite.UIDMAP})
+    void aSessionHasTheLimitOfProcessesOnANodeThatIsNotRoot(@TempDir Path home) throws Exception {
+        new JvmOfUser(65_534, List.of("200000:65536")).run(home, SessionProcessesTest.class, "enterAsThisUser");
+    }
+
+    static void enterAsThisUser(Path home) throws Exception {
+        packSmallAndLarge(Files.createDirectory(home.resolve("package")));
+        SessionProcessesTest test = new SessionProcessesTest();
+        test.start();
+        try {
+            test.makeImage();
+            for (Place where : List.of(Place.FILTERED_SANDBOX_WITH_OVERLAY, Place.IMAGE)) {
+                test.restartWith("sandbox.max-processes = 77, lazuli.ports.shared-gateway = 1");
+                test.place = where;
+                test.assign(1, test.specOf("sh", "-c", "echo begun; exec sleep 600"));
+                InstanceStatus status = test.await(KEY, one -> one.state() != InstanceState.STARTING);
+                assertEquals(InstanceState.READY, status.state(), status.lastError());
+                assertEquals("/proc/1/limits:1\n/proc/self/limits:1\n||0",
+                        test.exec("grep -c 'Max processes  *77  *77 ' /proc/1/limits /proc/self/limits").result());
+                test.stop();
+            }
+        } finally {
+            test.kit.shutdownTestKit();
         }
     }
 
