@@ -63,11 +63,14 @@ final class BuildSpace {
         running.add(build);
     }
 
-    /** Releases the directory of a build whose processes have ended, and orders its removal. */
+    /** Releases the directory of a build or a probe whose processes have ended, and orders its removal. */
     void release(Path directory) {
         removals.incrementAndGet();
-        shortage.set(null);
-        running.removeIf(build -> build.directory().equals(directory));
+        running.stream().filter(build -> build.directory().equals(directory)).findAny().ifPresent(build -> {
+            // What it has written must not count against the others.
+            shortage.set(null);
+            running.remove(build);
+        });
         directories.release(directory);
         removeSoon();
     }
