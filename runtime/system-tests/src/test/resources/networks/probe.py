@@ -2,13 +2,14 @@
 
 As the role "web" it runs the function that a request names. It reaches only what its test names, on a machine without a way out.
 """
-import base64, concurrent.futures, email.utils, hashlib, hmac, http.client, http.server, json, os, signal, socket, socketserver
-import ssl, struct, subprocess, sys, threading, time, urllib.parse
+import base64, concurrent.futures, email.utils, hashlib, hmac, http.client, http.server, json, os, resource, signal, socket
+import socketserver, ssl, struct, subprocess, sys, threading, time, urllib.parse
 
 TIMEOUT_SECONDS = 90
 # A packet that is dropped gets no answer at all.
 CONNECT_TIMEOUT_SECONDS = 10
 ABSTRACT_SOCKET = "\0lazuli-test-neighbour"
+UDP_PORTS = range(7000, 7100)
 held = {}
 
 
@@ -64,6 +65,11 @@ class NameServer(socketserver.BaseRequestHandler):
         server.sendto(head + question + record * answers, self.client_address)
 
 
+class Datagrams(socketserver.BaseRequestHandler):
+    def handle(self):
+        self.request[1].sendto(name().encode(), self.client_address)
+
+
 def name():
     return os.environ.get("WORD") or os.environ.get("LAZULI_INSTANCE_ID", "stand-in")
 
@@ -77,7 +83,8 @@ def serve(*servers):
 
 
 def outside():
-    serve(Server(("::", 7), Echo), socketserver.UDPServer(("198.51.100.53", 53), NameServer))
+    serve(Server(("::", 7), Echo), socketserver.UDPServer(("198.51.100.53", 53), NameServer),
+          *[socketserver.UDPServer(("198.51.100.10", port), Datagrams) for port in UDP_PORTS])
 
 
 def neighbour():
@@ -123,6 +130,38 @@ def hold(host, port):
 def ask_held(host):
     held[host].settimeout(CONNECT_TIMEOUT_SECONDS)
     return exchange(held[host])
+
+
+def open_flows(most):
+    """How many UDP flows it gets. Each socket calls many ports, because slirp4netns is slow with many sockets."""
+    for count in range(int(most)):
+        if count % len(UDP_PORTS) == 0:
+            client = socket.socket(type=socket.SOCK_DGRAM)
+            client.settimeout(CONNECT_TIMEOUT_SECONDS)
+            held.setdefault("flows", []).append(client)
+        client.connect(("198.51.100.10", UDP_PORTS[count % len(UDP_PORTS)]))
+        if outcome("exchange", client) == "closed":
+            return count
+    return most
+
+
+def ask_first_flow():
+    return exchange(held["flows"][0])
+
+
+def open_connections(most):
+    """How many TCP connections it gets. They stay open until close_connections."""
+    resource.setrlimit(resource.RLIMIT_NOFILE, resource.getrlimit(resource.RLIMIT_NOFILE)[1:] * 2)
+    for count in range(int(most)):
+        if outcome("hold", "198.51.100.10", 7) == "closed":
+            return count
+        held.setdefault("connections", []).append(held["198.51.100.10"])
+    return most
+
+
+def close_connections():
+    for connection in held.pop("connections", []):
+        connection.close()
 
 
 def talk(host, port):

@@ -4,7 +4,6 @@ import io.lazuli.gateway.PrivateGateway.Caller;
 import io.lazuli.gateway.PrivateGateway.Target;
 import io.lazuli.host.Exposure;
 import io.lazuli.host.PrivateName;
-import io.lazuli.net.listen.DescriptorBudget;
 import io.lazuli.net.listen.RefusalLog;
 import io.lazuli.net.listen.SandboxClients;
 import io.lazuli.net.relay.StreamEnd;
@@ -128,8 +127,7 @@ final class Dispatcher extends ChannelInboundHandlerAdapter {
             refuse(channel, nameOf(link) + " may reach no service at " + destination);
             return;
         }
-        Optional<Runnable> release =
-                node.descriptors().tryAcquire(link.caller.address(), DescriptorBudget.Use.PROXIED, any -> false);
+        Optional<Runnable> release = hub.sockets.tryAcquireForConnection(link.caller, hub.reach());
         if (release.isEmpty()) {
             refuse(channel, "the node has too few file descriptors");
             return;

@@ -1,7 +1,6 @@
 package io.lazuli.network;
 
 import io.lazuli.kernel.Clock;
-import io.lazuli.net.listen.DescriptorBudget;
 import io.lazuli.network.hub.HubProcess;
 import io.lazuli.network.hub.Namespace;
 import io.lazuli.network.hub.Programs;
@@ -47,7 +46,7 @@ final class Hub implements AutoCloseable {
     final AddressPlan plan;
     final Clock clock;
     final InstanceConnector connector;
-    final DescriptorBudget descriptors;
+    final ProjectSockets sockets;
     final Dispatcher dispatcher;
     final EventLoopGroup loops;
 
@@ -69,7 +68,7 @@ final class Hub implements AutoCloseable {
         this.scripts = new RouteScripts(plan);
         this.clock = node.clock();
         this.connector = node.connector();
-        this.descriptors = node.descriptors();
+        this.sockets = new ProjectSockets(node.descriptors());
         this.dispatcher = new Dispatcher(this, node);
         this.loops = new MultiThreadIoEventLoopGroup(
                 Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, MAX_EVENT_LOOPS),
@@ -92,7 +91,7 @@ final class Hub implements AutoCloseable {
     private void setUp(NetworkSettings settings) throws IOException {
         Namespace own = process.own();
         own.sysctl(scripts.hubSettings());
-        own.nft(Ruleset.base(plan, settings.maxConnections()));
+        own.nft(Ruleset.base(plan, settings.maxConnections(), settings.sharedConnections()));
         try {
             own.sysctl(Ruleset.FLOW_TIMEOUTS);
         } catch (IOException e) {
@@ -164,9 +163,9 @@ final class Hub implements AutoCloseable {
                 throw e;
             }
             link.cutForbiddenConnections();
-            members.add(new Ruleset.Member(link.number, link.served(), reach.of(link.caller)));
+            members.add(new Ruleset.Member(link.number, link.caller.project(), link.served(), reach.of(link.caller)));
         }
-        Ruleset next = Ruleset.of(members, reach.closed());
+        Ruleset next = Ruleset.of(members, reach.closed(), reach.onlyProject());
         try {
             for (String transaction : next.transactionsAfter(rules)) {
                 process.own().nft(transaction);

@@ -146,6 +146,7 @@ final class HubNetworks implements SandboxNetworks, AutoCloseable {
             try {
                 reader.readAddresses();
                 readPolicyOrKeepIt();
+                reader.readOwnership();
                 running.removeClosed();
                 running.apply(reader::newest);
                 running.keepUplink();

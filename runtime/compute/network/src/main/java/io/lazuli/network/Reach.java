@@ -1,5 +1,6 @@
 package io.lazuli.network;
 
+import io.lazuli.api.Resource;
 import io.lazuli.gateway.PrivateGateway.Caller;
 import io.lazuli.gateway.PrivateGateway.Target;
 import io.lazuli.host.PrivateName;
@@ -29,9 +30,21 @@ import java.util.stream.Stream;
  * @param nodes the addresses of all nodes' machines
  * @param own those of this machine
  * @param hosts the addresses of the services' hosts, by their names in lower case
+ * @param defaultInUse whether the default project owns a deployment
  */
 record Reach(NetworkPolicy policy, Set<InetAddress> nodes, Set<InetAddress> own, Map<String, List<InetAddress>> hosts,
-        ResolverFile resolver) {
+        ResolverFile resolver, boolean defaultInUse) {
+
+    /** The project that need not leave anything to others. It is empty if there are several, or if none is known. */
+    Optional<String> onlyProject() {
+        if (policy.projectCount() > 2) {
+            return Optional.empty();
+        }
+        List<String> all = Stream.concat(policy.projects().keySet().stream(), policy.imageRules().keySet().stream()).toList();
+        List<String> counted = all.size() == 1 || defaultInUse ? all
+                : all.stream().filter(name -> !name.equals(Resource.DEFAULT_PROJECT)).toList();
+        return counted.size() == 1 ? Optional.of(counted.getFirst()) : Optional.empty();
+    }
 
     /** Code of a project that has just lost its network runs on for a moment. It gains nothing by that. */
     ProjectNetwork of(Caller caller) {

@@ -1,5 +1,6 @@
 package io.lazuli.network;
 
+import io.lazuli.api.Resource;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.Failures;
@@ -10,6 +11,8 @@ import io.lazuli.service.ClusterMembers;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.network.NetworkPolicy;
+import io.lazuli.service.projects.Ownership;
+import io.lazuli.service.projects.Projects;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -37,6 +40,7 @@ final class ReachReader {
     private static final long POLICY_TIMEOUT_SECONDS = 5;
     private static final long NODE_LIST_TIMEOUT_SECONDS = 20;
     private static final Duration NODE_LIST_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration OWNERSHIP_INTERVAL = Duration.ofMinutes(1);
 
     private final ServiceContext node;
     private final ClusterMembers members;
@@ -49,11 +53,14 @@ final class ReachReader {
             new AtomicReference<>(Map.entry(0L, NetworkPolicy.INITIAL));
     private volatile long nodeListDueNanos;
     private volatile boolean nodesListed;
+    private volatile long ownershipDueNanos;
+    private volatile boolean defaultInUse = true;
 
     ReachReader(ServiceContext node) {
         this.node = node;
         this.members = new ClusterMembers(node.system());
         this.nodeListDueNanos = node.machineClock().nanos();
+        this.ownershipDueNanos = nodeListDueNanos;
     }
 
     /** Of two reads at the same time, the one that began later holds. */
@@ -86,6 +93,22 @@ final class ReachReader {
         }
         readAddresses();
         return newest();
+    }
+
+    /** Learns in the background whether the default project owns a deployment. That matters only beside one other project. */
+    void readOwnership() {
+        if (policy.get().getValue().projectCount() == 2 && node.machineClock().nanos() - ownershipDueNanos >= 0) {
+            ownershipDueNanos = node.machineClock().nanos() + OWNERSHIP_INTERVAL.toNanos();
+            node.require(Projects.class).ownership().thenAccept(this::learnOwnership).exceptionally(failure -> {
+                LOG.debug("The deployments of the default project are not known", failure);
+                return null;
+            });
+        }
+    }
+
+    private void learnOwnership(Ownership all) {
+        defaultInUse = all.projects().entrySet().stream().anyMatch(owned -> owned.getKey().kind() == Resource.Kind.DEPLOYMENT
+                && owned.getValue().equals(Resource.DEFAULT_PROJECT));
     }
 
     /** Looks up those of these hosts that are new. */
@@ -139,6 +162,7 @@ final class ReachReader {
         Function<String, List<InetAddress>> addresses = host -> resolved.getOrDefault(host, List.of());
         return new Reach(policy.get().getValue(),
                 Stream.concat(own.stream(), nodeHosts().map(addresses).flatMap(List::stream)).collect(Collectors.toSet()), own,
-                serviceHosts.stream().collect(Collectors.toMap(Function.identity(), addresses)), ResolverFile.read());
+                serviceHosts.stream().collect(Collectors.toMap(Function.identity(), addresses)), ResolverFile.read(),
+                defaultInUse);
     }
 }

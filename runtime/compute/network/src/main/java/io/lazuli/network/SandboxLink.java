@@ -53,7 +53,7 @@ final class SandboxLink implements NetworkNamespace {
         this.caller = spec.caller().apply(SandboxClients.shownOf(number));
         this.nameServer = new NameServer(
                 name -> build ? hub.reach().resolveOther(caller, name) : hub.dispatcher.resolve(caller, name),
-                () -> hub.reach().resolver().servers(), () -> !hub.descriptors.isNearlySpent());
+                () -> hub.reach().resolver().servers(), () -> hub.sockets.tryAcquireForQuery(caller, hub.reach()));
     }
 
     /** The destinations for which the node takes its connections. */

@@ -225,7 +225,7 @@ class HubTest {
     private Reach reach() {
         return new Reach(new NetworkPolicy(List.of(), List.of(), projects, Map.of()), Set.of(),
                 Set.copyOf(MachineAddresses.own()), Map.of("127.0.0.1", List.of(NetUtil.LOCALHOST4)),
-                new ResolverFile(List.of(), List.of(), List.of()));
+                new ResolverFile(List.of(), List.of(), List.of()), false);
     }
 
     private void change(String project, List<Destination> opened, List<ProjectNetwork.SharedPort> shared) throws IOException {

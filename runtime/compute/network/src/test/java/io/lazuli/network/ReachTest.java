@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +35,8 @@ class ReachTest {
             "limited", new ProjectNetwork(Optional.of(destinations("198.51.100.0/24")),
                     destinations("192.0.2.7:80", "127.0.0.1:80"), List.of())),
             Map.of("default", ProjectNetwork.DEFAULT, "offline", ProjectNetwork.OFFLINE.withOpened(destinations("192.0.2.9")))),
-            Set.of(NODE), Set.of(), Map.of("node.example", List.of(NODE)), new ResolverFile(List.of(), List.of(), List.of()));
+            Set.of(NODE), Set.of(), Map.of("node.example", List.of(NODE)),
+            new ResolverFile(List.of(), List.of(), List.of()), true);
 
     @Test
     void theNodeFetchesForASandboxOnlyWhatThatCouldReach() {
@@ -49,10 +51,26 @@ class ReachTest {
 
     @Test
     void theFilterNamesTheProvidersMetadataAddresses() {
-        String script = String.join("", Ruleset.of(List.of(), reach.closed()).transactionsAfter(Ruleset.EMPTY));
+        String script = String.join("",
+                Ruleset.of(List.of(), reach.closed(), Optional.empty()).transactionsAfter(Ruleset.EMPTY));
         for (String closed : List.of("169.254.0.0/16", "100.100.100.200", "168.63.129.16", "fd00:ec2::/32", "192.0.2.7")) {
             assertTrue(script.contains(" daddr " + closed + " goto refuse"), script);
         }
+    }
+
+    @Test
+    void theDefaultProjectCountsBesideAnotherOnlyWithADeployment() {
+        assertEquals(Optional.of("default"), reachOf(false, "default").onlyProject());
+        assertEquals(Optional.of("a"), reachOf(false, "default", "a").onlyProject());
+        assertEquals(Optional.empty(), reachOf(true, "default", "a").onlyProject());
+        assertEquals(Optional.empty(), reachOf(false, "default", "a", "b").onlyProject());
+        assertEquals(Optional.empty(), reachOf(false).onlyProject());
+    }
+
+    static Reach reachOf(boolean defaultInUse, String... projects) {
+        return new Reach(new NetworkPolicy(List.of(), List.of(),
+                Stream.of(projects).collect(Collectors.toMap(name -> name, name -> ProjectNetwork.DEFAULT)), Map.of()),
+                Set.of(), Set.of(), Map.of(), new ResolverFile(List.of(), List.of(), List.of()), defaultInUse);
     }
 
     @Test

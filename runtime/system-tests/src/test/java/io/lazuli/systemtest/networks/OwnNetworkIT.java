@@ -53,6 +53,8 @@ class OwnNetworkIT {
     private static final String LOOPBACK = "127.0.0.1";
     private static final List<String> OF_MACHINE = List.of(LOOPBACK, "::1", "198.51.100.1", "2001:db8::1");
     private static final String DEPLOYMENTS = "http://127.0.0.1:10080/api/v1/deployments";
+    private static final int GUARANTEED_FLOWS = 1_024;
+    private static final int SHARED_CONNECTIONS = 64;
 
     @AutoClose
     private static SealedMachine machine;
@@ -63,7 +65,8 @@ class OwnNetworkIT {
     @BeforeAll
     static void start() throws IOException {
         machine = new SealedMachine("lazuli-network", Stream.of("admin", "gateway", "http", "identity")
-                .map(port -> "-Dlazuli." + port + ".trusted-proxies.0=0.0.0.0/0").collect(Collectors.joining(" ")));
+                .map(port -> "-Dlazuli." + port + ".trusted-proxies.0=0.0.0.0/0").collect(Collectors.joining(" "))
+                + " -Dlazuli.network.shared-connections=" + SHARED_CONNECTIONS);
         if (machine.isNew()) {
             machine.lazuli("up --timeout 300");
             machine.lazuli("project create alpha");
@@ -133,6 +136,44 @@ class OwnNetworkIT {
             assertEquals(STAND_IN, machine.inside(A, "ask", name, "7"), name);
         }
         assertEquals("unknown", machine.inside(A, "resolve", "nobody.example.org"));
+    }
+
+    /** The flows count for four minutes, but no other test sends UDP out. */
+    @Test
+    void aProjectWithManySandboxesLeavesAnotherItsUdpFlows() throws IOException {
+        machine.deploy("alpha", "flood", Stream.of("one", "two", "three", "four")
+                .map(role -> "roles." + role + " { kind = web, command = [python3, probe.py, web] }\n")
+                .collect(Collectors.joining()));
+
+        int opened = machine.run("sh", "-c", """
+                for role in one two three four; do
+                  for batch in $(seq 10); do
+                    opened=$(curl -sS -H "Host: $role-flood.localhost" -d '["open_flows", 400]' $0)
+                    echo $opened; [ "$opened" = 400 ] || break
+                  done &
+                done; wait""", GATEWAY).lines().mapToInt(Integer::parseInt).sum();
+        assertEquals(GUARANTEED_FLOWS + 8_192, opened, 100, "the kernel's count may miss a few");
+        assertEquals(STAND_IN, machine.inside("one-flood", "ask_first_flow"));
+        machine.lazuli("rm flood");
+        assertEquals("0", machine.inside(A, "open_flows", "1"), "the flows of ended sandboxes still hold sockets");
+
+        assertEquals("" + GUARANTEED_FLOWS, machine.inside(B, "open_flows", "" + GUARANTEED_FLOWS));
+        assertEquals(STAND_IN, machine.inside(B, "ask", "stand-in.example.org", "7"));
+    }
+
+    @Test
+    void aProjectWithManyConnectionsLeavesAnotherItsOwn() {
+        try {
+            int opened = Integer.parseInt(machine.inside(A, "open_connections", "2000"));
+            // Other tests may hold a few, and the kernel's count may miss a few.
+            assertEquals(GUARANTEED_FLOWS + SHARED_CONNECTIONS, opened, 20);
+            assertEquals("0", machine.inside(WITH_IDENTITY, "open_connections", "100"));
+            assertEquals(STAND_IN, machine.inside(A, "ask_held", "198.51.100.10"));
+            assertEquals("100", machine.inside(B, "open_connections", "100"));
+        } finally {
+            Stream.of(A, WITH_IDENTITY, B).forEach(role -> machine.inside(role, "close_connections"));
+        }
+        Await.until("closed connections do not count", () -> outsideOf(A).equals(List.of(STAND_IN, STAND_IN, STAND_IN)));
     }
 
     @Test

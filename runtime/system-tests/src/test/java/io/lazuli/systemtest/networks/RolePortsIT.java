@@ -51,7 +51,7 @@ class RolePortsIT {
 
     @BeforeAll
     static void start() throws IOException {
-        machine = new SealedMachine("lazuli-ports", "");
+        machine = new SealedMachine("lazuli-ports", "-Dlazuli.network.shared-connections=16");
         machine.lazuli("up --nodes 3 --tls --timeout 300");
         if (machine.isNew()) {
             machine.lazuli("project create alpha");
@@ -85,6 +85,16 @@ class RolePortsIT {
         JsonNode node = instances(SHOP, "cache").getFirst().get("node");
         JsonNode web = instances(SHOP, "web").stream().filter(one -> !one.get("node").equals(node)).findFirst().orElseThrow();
         assertEquals("+PONG", insideOf(web, "burst", "200", "ask", "cache", "6379", "PING"));
+    }
+
+    @Test
+    void theOnlyProjectGetsMoreConnectionsThanItsShare() {
+        JsonNode web = instances(SHOP, "web").getFirst();
+        Await.until("its node knows that the default project is unused", () -> {
+            String opened = insideOf(web, "open_connections", "1100");
+            insideOf(web, "close_connections");
+            return opened.equals("1100");
+        });
     }
 
     @Test

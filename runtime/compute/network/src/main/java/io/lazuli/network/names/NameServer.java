@@ -17,7 +17,6 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -34,19 +33,19 @@ public final class NameServer {
 
     private final Function<String, Resolution> resolver;
     private final Supplier<List<InetSocketAddress>> servers;
-    private final BooleanSupplier hasDescriptors;
+    private final Supplier<Optional<Runnable>> sockets;
     private final Semaphore forwarded = new Semaphore(MAX_FORWARDED_QUERIES);
 
     /**
      * @param resolver takes a name in lower case
      * @param servers of the machine
-     * @param hasDescriptors whether the node can spare a socket for a query
+     * @param sockets acquires one for a query and returns what releases it, or nothing if the node can spare none
      */
     public NameServer(Function<String, Resolution> resolver, Supplier<List<InetSocketAddress>> servers,
-            BooleanSupplier hasDescriptors) {
+            Supplier<Optional<Runnable>> sockets) {
         this.resolver = resolver;
         this.servers = servers;
-        this.hasDescriptors = hasDescriptors;
+        this.sockets = sockets;
     }
 
     /** The handler of the UDP socket that all sandboxes ask. */
@@ -97,7 +96,9 @@ public final class NameServer {
     }
 
     private void forward(byte[] query, boolean byTcp, Consumer<Optional<byte[]>> reply) {
-        if (!hasDescriptors.getAsBoolean() || !forwarded.tryAcquire()) {
+        Optional<Runnable> release = sockets.get();
+        if (release.isEmpty() || !forwarded.tryAcquire()) {
+            release.ifPresent(Runnable::run);
             reply.accept(Optional.empty());
             return;
         }
@@ -106,6 +107,7 @@ public final class NameServer {
                 reply.accept(NameForwarder.ask(servers.get(), query, byTcp));
             } finally {
                 forwarded.release();
+                release.get().run();
             }
         });
     }

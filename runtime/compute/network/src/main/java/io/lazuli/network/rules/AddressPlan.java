@@ -2,6 +2,8 @@ package io.lazuli.network.rules;
 
 import io.lazuli.kernel.AddressRange;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 
 /**
  * How a node divides {@code lazuli.network.range}. None of these addresses is seen outside of its hub and sandboxes.
@@ -22,6 +24,7 @@ public record AddressPlan(AddressRange range, boolean ipv6) {
     public static final InetAddress DOCKER_DNS = AddressRange.address("127.0.0.11").orElseThrow();
     public static final AddressRange RANGE_6 = AddressRange.parse("fd6c:617a:756c::/64").orElseThrow();
 
+    private static final AddressRange RESERVED = AddressRange.parse("240.0.0.0/4").orElseThrow();
     private static final int HUB = 257;
     private static final int CALLER = 258;
     private static final int PROBE = 259;
@@ -58,6 +61,17 @@ public record AddressPlan(AddressRange range, boolean ipv6) {
 
     public InetAddress sandbox6(int number) {
         return RANGE_6.addressAt(FIRST_SANDBOX + number);
+    }
+
+    /** Stands for a project in the node's limits for each address. It lies in {@code 240.0.0.0/4}, where no client is. */
+    public static InetAddress ofProject(String project) {
+        return RESERVED.addressAt(numberOf(project));
+    }
+
+    /** A hash of 28 bits. It is at least 2, because the packet marks 0 and 1 have other meanings. */
+    static int numberOf(String project) {
+        long hash = UUID.nameUUIDFromBytes(project.getBytes(StandardCharsets.UTF_8)).getLeastSignificantBits();
+        return 2 + Math.floorMod(hash, (1 << RESERVED.hostBits()) - 2);
     }
 
     /** The hub's end of the link to a sandbox. */

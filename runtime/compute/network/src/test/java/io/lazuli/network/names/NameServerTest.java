@@ -35,12 +35,15 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Netty's codec writes the queries and reads the answers, so that no mistake is made on both sides. */
 class NameServerTest {
+
+    private static final Supplier<Optional<Runnable>> SOCKETS = () -> Optional.of(() -> { });
 
     private static final InetSocketAddress ANYWHERE = new InetSocketAddress(NetUtil.LOCALHOST4, 1);
 
@@ -52,7 +55,7 @@ class NameServerTest {
             String name = Stream.generate(() -> "aZ-9".repeat(16).substring(0, 1 + random.nextInt(61)))
                     .limit(1 + random.nextInt(4)).collect(Collectors.joining("."));
             NameServer server = new NameServer(asked -> asked.equals(name.toLowerCase(Locale.ROOT))
-                    ? new Resolution.Found(List.of(NetUtil.LOCALHOST4)) : Resolution.Other.UNKNOWN, List::of, () -> true);
+                    ? new Resolution.Found(List.of(NetUtil.LOCALHOST4)) : Resolution.Other.UNKNOWN, List::of, SOCKETS);
 
             DnsResponse answer = ask(server, query(round, name, DnsRecordType.A));
             assertEquals(round, answer.id());
@@ -84,12 +87,12 @@ class NameServerTest {
                 DatagramSocket knowing = answering(question.answer(List.of(NetUtil.LOCALHOST4)))) {
             NameServer server = new NameServer(name -> Resolution.Other.FORWARDED,
                     () -> Stream.of(failing, knowing).map(socket -> (InetSocketAddress) socket.getLocalSocketAddress()).toList(),
-                    () -> true);
+                    SOCKETS);
             assertEquals(DnsResponseCode.SERVFAIL, ask(server, query(6, "example.org", DnsRecordType.AXFR)).code());
             assertEquals(1, ask(server, query).count(DnsSection.ANSWER));
         }
         assertEquals(DnsResponseCode.SERVFAIL,
-                ask(new NameServer(name -> Resolution.Other.FORWARDED, List::of, () -> true), query).code());
+                ask(new NameServer(name -> Resolution.Other.FORWARDED, List::of, SOCKETS), query).code());
     }
 
     @Test

@@ -40,6 +40,11 @@ public record NetworkPolicy(List<PortRange> publicPorts, List<Destination> close
         imageRules = Map.copyOf(imageRules);
     }
 
+    /** With the default project. */
+    public int projectCount() {
+        return projects.size() + imageRules.size();
+    }
+
     /** The rules of any project; empty if it is not known. */
     public Optional<ProjectNetwork> find(String project) {
         return Optional.ofNullable(projects.getOrDefault(project, imageRules.get(project)));
