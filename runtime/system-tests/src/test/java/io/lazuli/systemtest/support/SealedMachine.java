@@ -73,7 +73,11 @@ public final class SealedMachine implements AutoCloseable {
     }
 
     public Result tryLazuli(String words) {
-        return execute(as(NODE_USER, ("lazuli " + words).split(" ")));
+        return tryRun(("lazuli " + words).split(" "));
+    }
+
+    public Result tryRun(String... command) {
+        return execute(as(NODE_USER, command));
     }
 
     public String run(String... command) {
