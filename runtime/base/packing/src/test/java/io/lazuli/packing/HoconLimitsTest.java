@@ -58,6 +58,7 @@ class HoconLimitsTest {
                         + repeat("roles.s<n> = ${roles.a}\nroles.s<n>.kind = worker\n", 79),
                 "roles.a.command = [x]\n" + repeat("roles.a.command += w<n>\n", 127)
                         + repeat("roles.r<n>.command = ${roles.a.command}\n", 50),
+                "roles.a.command = [x]\nroles.b = ${roles.a}\nroles.b {\n" + repeat("command += w<n>\n", 30) + "}",
                 "a { b = 1 }\n" + repeat("a = ${a} { k<n> = ${a.b} }\n", 10),
                 "a = x\n" + repeat("a = ${a}\":<n>\"\n", 100), "k0 = x\n" + repeat("k<n> = ${k<p>}\n", 200),
                 "k0 = xxxxxxxxxxxxxxxx\n" + repeat("k<n> = ${k<p>}${k<p>}\n", 14), "a = 1,5G\nb = ${a}")) {

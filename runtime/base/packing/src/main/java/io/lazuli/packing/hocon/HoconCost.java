@@ -97,8 +97,10 @@ final class HoconCost {
         if (!value.substitutions.isEmpty() && key.values.size() > 1 && isStacked(key)) {
             key.hiddenFrom = value.number;
         }
+        // However such a chain of += is ordered, it has each value of the key once. So one look-up stands for all.
+        boolean unordered = value.appends && !isStacked(key);
         for (Substitution substitution : value.substitutions) {
-            if (substitution.resolving) {
+            if (substitution.resolving || (unordered && key.appending)) {
                 // A lone reference to the own key, as in a first +=, makes the resolver forget nothing.
                 cyclic |= substituting != value || (value.substitutions.size() + value.count > 2 && !value.appends);
                 steps++;
@@ -107,7 +109,9 @@ final class HoconCost {
             Value outer = substituting;
             substituting = value;
             substitution.resolving = true;
-            lookUp(substitution, visit, depth + 1);
+            key.appending |= unordered;
+            lookUp(substitution, visit, depth + (unordered ? key.values.size() : 1));
+            key.appending &= !unordered;
             substitution.resolving = false;
             substituting = outer;
         }

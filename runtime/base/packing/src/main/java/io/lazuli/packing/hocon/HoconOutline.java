@@ -29,6 +29,8 @@ final class HoconOutline {
         boolean layered;
         /** Values from this number on are hidden, because one that refers to the earlier ones is being resolved. */
         int hiddenFrom = Integer.MAX_VALUE;
+        /** Whether a {@code +=} is being resolved that sees all values of the key, and not just the earlier ones. */
+        boolean appending;
 
         Key(Key parent) {
             this.parent = parent;
