@@ -212,7 +212,8 @@ public final class ResourceConsumer implements AutoCloseable {
         } else if (nowNanos - mark.atNanos() >= window.toNanos()) {
             // The sum falls when a process ends for which none of the others waits.
             long spentNanos = Duration.ofMillis(Math.max(0, now.cpuMillis() - mark.cpuMillis())).toNanos();
-            use = Optional.of(new Use((int) (spentNanos * CORE / (nowNanos - mark.atNanos())), resident.leastBytesWith(tmpfsBytes)));
+            int millicores = (int) (spentNanos * CORE / (nowNanos - mark.atNanos()));
+            use = Optional.of(new Use(millicores, resident.leastBytesWith(tmpfsBytes)));
             mark = now;
         }
         if (overrun.isEmpty() && isWatched() && exceedsMemory(pids, resident, tmpfsBytes)) {

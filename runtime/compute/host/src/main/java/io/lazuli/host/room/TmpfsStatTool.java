@@ -53,7 +53,7 @@ final class TmpfsStatTool {
         if (open.isEmpty() && closed.isEmpty()) {
             byPath = Map.of();
         } else if (running.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("tmpfs-stat").start(() -> measure(open, closed));
+            Thread.ofPlatform().daemon().name("tmpfs-stat").start(() -> measure(open, closed));
         }
     }
 
@@ -82,12 +82,13 @@ final class TmpfsStatTool {
         try (SystemTool tool = new SystemTool(Stream.concat(prefix.stream(), COMMAND.stream()).toList(), TIMEOUT)) {
             Process process = tool.process();
             // It answers before it has read all paths.
-            Thread.ofVirtual().name("tmpfs-stat-input").start(() -> send(paths, process));
+            Thread.ofPlatform().daemon().name("tmpfs-stat-input").start(() -> send(paths, process));
             String answers = new String(process.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
             int exitCode = process.onExit().join().exitValue();
             if (exitCode != 0 && exitCode != SOME_MISSED_CODE) {
                 throw new IOException(tool.complaint().orElse("stat has ended with exit code " + exitCode));
             }
+            tool.complaint().ifPresent(complaint -> LOG.debug("A tmpfs was not measured: {}", complaint));
             return parse(answers);
         }
     }

@@ -134,8 +134,9 @@ class SandboxLimitsTest extends ImageFixture {
     }
 
     private InstanceSpec threads(String key, String project, int count) {
-        return program(key, 0, "exec python3 -c \"import threading, time; [threading.Thread(target=time.sleep, args=[600]).start()"
-                + " for i in range(" + count + ")]; print('started', flush=True)\"")
+        return program(key, 0, "exec python3 -c \"import threading, time;"
+                + " [threading.Thread(target=time.sleep, args=[600]).start() for i in range(" + count + ")];"
+                + " print('started', flush=True)\"")
                 .withTenancy(new Tenancy(project, Tenancy.DEFAULT.account(), true));
     }
 

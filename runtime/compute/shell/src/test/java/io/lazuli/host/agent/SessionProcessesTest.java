@@ -186,6 +186,7 @@ class SessionProcessesTest extends ImageFixture {
         SessionProcessesTest test = new SessionProcessesTest();
         test.start();
         try {
+            test.pack(Files.createDirectory(home.resolve("of-image")));
             test.makeImage();
             for (Place where : List.of(Place.FILTERED_SANDBOX_WITH_OVERLAY, Place.IMAGE)) {
                 test.restartWith("sandbox.max-processes = 77, lazuli.ports.shared-gateway = 1");
