@@ -64,13 +64,13 @@ final class DiskJudge {
         }
         long minGrowthBytes = Math.clamp(reserveBytes / MIN_GROWTH_PARTS, 1, MIN_GROWTH_BYTES);
         List<FileOwner> takers = takers(now, minGrowthBytes);
-        // Beside a taker, the ordinary writes of another role are not the cause.
+        // Beside the greatest taker, the ordinary writes of another role are not the cause.
         List<FileOwner> growing = fillers(baseline, now, minGrowthBytes).stream().filter(owner -> takers.isEmpty()
-                || takers.contains(owner) || growthBytes(owner, baseline, now) >= reserveBytes / NAMED_PARTS).toList();
+                || takers.getFirst().equals(owner) || growthBytes(owner, baseline, now) >= reserveBytes / NAMED_PARTS).toList();
         List<FileOwner> named = Stream.of(takers, growing, large(now, takers)).flatMap(List::stream).distinct()
                 .sorted(Comparator.<FileOwner, Long>comparing(now.bytes()::get).reversed()).limit(MAX_NAMED).toList();
         Predicate<FileOwner> isDecisive = owner -> isFull && now.freeBytes() + now.bytes().get(owner) >= reserveBytes;
-        Optional<FileOwner> toStop = takers.stream().filter(owner -> !stopped.contains(owner)).filter(isDecisive).findFirst()
+        Optional<FileOwner> toStop = takers.stream().findFirst().filter(owner -> !stopped.contains(owner)).filter(isDecisive)
                 .or(() -> growing.stream().findFirst().filter(isDecisive));
         if (toStop.isPresent()) {
             baseline = now;
@@ -79,7 +79,7 @@ final class DiskJudge {
         return new Verdict(named, toStop);
     }
 
-    /** The roles that have taken the room which the disk had when it was last ample. */
+    /** The roles that have taken the room which the disk had when it was last ample, by falling growth. */
     private List<FileOwner> takers(Look now, long minGrowthBytes) {
         List<FileOwner> fillers = ample == null ? List.of() : fillers(ample, now, minGrowthBytes);
         return fillers.stream()

@@ -74,6 +74,16 @@ class DiskJudgeTest {
     }
 
     @Test
+    void aNeighbourThatHasGrownLessIsNotStoppedWhileTheStoppedRoleStillHasItsFiles() {
+        look(2_100, 9_000, 0);
+        look(1_650, 9_450, 0);
+
+        assertEquals(Optional.of(LEAK), look(950, 9_450, 700).toStop());
+        assertEquals(Optional.empty(), look(950, 9_450, 700).toStop());
+        assertEquals(Optional.empty(), look(900, 9_500, 700).toStop());
+    }
+
+    @Test
     void aRoleThatHasMadeTheDiskTightIsNamedBesideTheOneThatFillsIt() {
         look(2_001, 9_000, 0);
 
