@@ -28,8 +28,6 @@ final class DiskWatch {
     private static final int LOSS_PARTS = 10;
     /** A warning waits for so many looks at a low disk. Until a new process has been sampled, its deleted files are not seen. */
     private static final int LOOKS_BEFORE_WARNING = 6;
-    /** By then a node has found its volumes. Until they are measured, they count as new. */
-    private static final Duration FIRST_DELAY = Duration.ofSeconds(10);
     /** The logs of roles get one part in so many of the disk, or of the reserve while the disk is low. */
     private static final int LOG_PARTS_OF_DISK = 10;
     private static final int LOG_PARTS_OF_RESERVE = 4;
@@ -41,8 +39,7 @@ final class DiskWatch {
     private final RoleFiles files;
     private final LogTrimmer logs;
     private final DiskJudge judge;
-    private long nextMeasurementNanos = Clock.system().nanos() + FIRST_DELAY.toNanos();
-    private boolean hasLooked;
+    private long nextMeasurementNanos = Clock.system().nanos();
     private long measuredFreeBytes;
     /** In a row, up to {@link #LOOKS_BEFORE_WARNING}. */
     private int lowLooks;
@@ -72,14 +69,11 @@ final class DiskWatch {
 
     private Optional<FileOwner> look() throws IOException {
         long freeBytes = needs.disk().freeBytes();
-        boolean isFirst = !hasLooked;
-        hasLooked = true;
         if (judge.isLow(freeBytes) || lowLooks > 0 || freeBytes < measuredFreeBytes - measuredFreeBytes / LOSS_PARTS
                 || Clock.system().nanos() - nextMeasurementNanos >= 0) {
             return judge(measure(freeBytes));
         }
-        // A node starts without working directories, and does not know its volumes yet.
-        return isFirst ? judge(new DiskJudge.Look(freeBytes, Map.of())) : Optional.empty();
+        return Optional.empty();
     }
 
     private Optional<FileOwner> judge(DiskJudge.Look look) {

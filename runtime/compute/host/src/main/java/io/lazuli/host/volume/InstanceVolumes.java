@@ -66,6 +66,6 @@ public interface InstanceVolumes {
     /** Completes when the snapshots after the stops so far are stored or have failed. */
     CompletionStage<Void> flush();
 
-    /** Where the node keeps each volume that it knows, with the volume's instance. A directory need not exist. */
+    /** Where the files of each volume are, with the volume's instance, from the node's start on. A directory need not exist. */
     Map<Path, InstanceKey> directories();
 }

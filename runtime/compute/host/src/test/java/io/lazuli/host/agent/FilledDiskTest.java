@@ -42,7 +42,8 @@ class FilledDiskTest extends AgentFixture {
 
     private final NodeWarnings warnings = new NodeWarnings();
     private final TestProbe<FilledDisk> bars = kit.createTestProbe();
-    private final CountDownLatch firstLook = new CountDownLatch(1);
+    /** A look reads the free space before and after it measures the files. */
+    private final CountDownLatch firstLook = new CountDownLatch(2);
     private volatile CompletionStage<Boolean> answer = CompletableFuture.failedStage(new IOException("the store is full"));
 
     @BeforeAll

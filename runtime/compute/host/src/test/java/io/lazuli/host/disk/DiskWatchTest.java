@@ -9,12 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AfterEach;
@@ -24,11 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
 class DiskWatchTest {
 
     private static final long MIB = 1 << 20;
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @TempDir
     Path host;
 
     private final ActorTestKit kit = ActorTestKit.create();
+    private final TestProbe<FileOwner> stopped = kit.createTestProbe();
 
     @AfterEach
     void shutdown() {
@@ -36,38 +36,29 @@ class DiskWatchTest {
     }
 
     @Test
-    void aRoleThatFillsTheDiskWhileItsFilesAreMeasuredIsStopped() throws IOException {
-        Path run = Files.createDirectories(host.resolve("instances/shop.greedy.1"));
-        Files.write(run.resolve("data"), new byte[9 << 20]);
-        // The second reading is from the middle of the write, and the files are measured after its end.
-        Queue<Long> earlyFreeBytes = new ArrayDeque<>(List.of(12 * MIB, 7 * MIB));
-        DiskNeeds needs = new DiskNeeds(() -> Objects.requireNonNullElse(earlyFreeBytes.poll(), 3 * MIB), 4 * MIB,
-                new NodeWarnings(), filled -> CompletableFuture.completedStage(true));
-        TestProbe<FileOwner> stopped = kit.createTestProbe();
+    void aRoleThatFillsTheDiskWhileItsFilesAreMeasuredIsStopped() {
+        // The third reading is from the middle of the write, and the files are measured after its end.
+        watch(Map.of(), List.of(12, 12, 7), Map.of(2, "instances/shop.greedy.1"));
 
-        kit.spawn(DiskWatch.create(needs, new NodeId("node-1"), new RoleFiles(host, Map::of, Map::of), host.resolve("log"),
-                Duration.ofMillis(10), stopped.ref()::tell));
-
-        stopped.expectMessage(new FileOwner("shop", "greedy"));
+        stopped.expectMessage(PATIENCE, new FileOwner("shop", "greedy"));
     }
 
     @Test
-    void aRoleThatHasGrownWhileTheDiskWasAmpleIsNotStoppedForAnothersSuddenGrowth() throws IOException {
-        Files.write(Files.createDirectories(host.resolve("instances/wiki.large.1")).resolve("data"), new byte[12 << 20]);
-        Path greedy = Files.createDirectories(host.resolve("instances/shop.greedy.1")).resolve("data");
-        Queue<Long> earlyFreeBytes = new ArrayDeque<>(List.of(24 * MIB, 12 * MIB, 12 * MIB));
-        DiskNeeds needs = new DiskNeeds(() -> {
-            if (earlyFreeBytes.isEmpty() && Files.notExists(greedy)) {
-                Files.write(greedy, new byte[9 << 20]);
-            }
-            return Objects.requireNonNullElse(earlyFreeBytes.poll(), 3 * MIB);
-        }, 4 * MIB, new NodeWarnings(), filled -> CompletableFuture.completedStage(true));
-        TestProbe<FileOwner> stopped = kit.createTestProbe();
+    void aRoleThatHasGrownWhileTheDiskWasAmpleIsNotStoppedForAnothersSuddenGrowth() {
+        watch(Map.of(), List.of(30, 30, 21, 21, 12, 12),
+                Map.of(2, "instances/wiki.large.1", 4, "instances/wiki.large.2", 6, "instances/shop.greedy.1"));
 
-        kit.spawn(DiskWatch.create(needs, new NodeId("node-1"), new RoleFiles(host, Map::of, Map::of), host.resolve("log"),
-                Duration.ofMillis(10), stopped.ref()::tell));
+        stopped.expectMessage(PATIENCE, new FileOwner("shop", "greedy"));
+    }
 
-        stopped.expectMessage(Duration.ofSeconds(30), new FileOwner("shop", "greedy"));
+    @Test
+    void aVolumeFromBeforeTheStartIsNotBlamedForASuddenLossRightAfterIt() throws IOException {
+        Path volume = Files.createDirectory(host.resolve("volume"));
+        Files.write(volume.resolve("data"), new byte[20 << 20]);
+
+        watch(Map.of(volume, InstanceKey.parse("wiki/web/0")), List.of(12, 12), Map.of(2, "instances/shop.greedy.1"));
+
+        stopped.expectMessage(PATIENCE, new FileOwner("shop", "greedy"));
     }
 
     @Test
@@ -79,25 +70,35 @@ class DiskWatchTest {
         kit.spawn(DiskWatch.create(needs, new NodeId("node-1"), new RoleFiles(host, Map::of, Map::of), host.resolve("log"),
                 Duration.ofMillis(10), owner -> { }));
 
-        kit.createTestProbe().awaitAssert(Duration.ofSeconds(30), () -> {
+        kit.createTestProbe().awaitAssert(PATIENCE, () -> {
             assertFalse(Files.exists(flooded));
             return null;
         });
     }
 
     @Test
-    void volumesCountForTheirRole() throws IOException {
-        Path volume = Files.createDirectory(host.resolve("volume"));
-        Files.write(volume.resolve("data"), new byte[9 << 20]);
-        RoleFiles files = new RoleFiles(host, () -> Map.of(volume, InstanceKey.parse("wiki/web/0")), Map::of);
-        Queue<Long> earlyFreeBytes = new ArrayDeque<>(List.of(12 * MIB));
-        DiskNeeds needs = new DiskNeeds(() -> Objects.requireNonNullElse(earlyFreeBytes.poll(), 3 * MIB), 4 * MIB,
-                new NodeWarnings(), filled -> CompletableFuture.completedStage(true));
-        TestProbe<FileOwner> stopped = kit.createTestProbe();
+    void volumesCountForTheirRole() {
+        watch(Map.of(host.resolve("volume"), InstanceKey.parse("wiki/web/0")), List.of(12, 12), Map.of(2, "volume"));
 
-        kit.spawn(DiskWatch.create(needs, new NodeId("node-1"), files, host.resolve("log"), Duration.ofMillis(10),
-                stopped.ref()::tell));
+        stopped.expectMessage(PATIENCE, new FileOwner("wiki", "web"));
+    }
 
-        stopped.expectMessage(new FileOwner("wiki", "web"));
+    /**
+     * The reserve is 4 MiB, and a look that measures reads the free space twice.
+     *
+     * @param freeMib the first readings. All later ones give 3 MiB
+     * @param writes the directory that gets a file of 9 MiB at a reading, by the reading's index
+     */
+    private void watch(Map<Path, InstanceKey> volumes, List<Integer> freeMib, Map<Integer, String> writes) {
+        AtomicInteger readings = new AtomicInteger();
+        DiskNeeds needs = new DiskNeeds(() -> {
+            int reading = readings.getAndIncrement();
+            if (writes.containsKey(reading)) {
+                Files.write(Files.createDirectories(host.resolve(writes.get(reading))).resolve("data"), new byte[9 << 20]);
+            }
+            return (reading < freeMib.size() ? freeMib.get(reading) : 3) * MIB;
+        }, 4 * MIB, new NodeWarnings(), filled -> CompletableFuture.completedStage(true));
+        kit.spawn(DiskWatch.create(needs, new NodeId("node-1"), new RoleFiles(host, () -> volumes, Map::of), host.resolve("log"),
+                Duration.ofMillis(10), stopped.ref()::tell));
     }
 }

@@ -3,6 +3,7 @@ package io.lazuli.volume.keeper;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lazuli.fabric.volume.Volume;
+import io.lazuli.host.InstanceKey;
 import io.lazuli.host.VolumeMount;
 import io.lazuli.host.disk.DiskUsage;
 import io.lazuli.host.volume.InstanceVolumes;
@@ -21,10 +22,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +38,8 @@ final class LocalVolume {
 
     /** A directory gets this suffix first, so that a crash leaves no half of it under its name. */
     private static final String DELETED_SUFFIX = ".deleted";
+    /** The name of a volume begins with that of its instance. */
+    private static final Pattern NAME = Pattern.compile("([^/]+/[^/]+/\\d{1,9})/[^/]+");
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalVolume.class);
     static final ObjectMapper JSON = new ObjectMapper();
@@ -61,8 +68,18 @@ final class LocalVolume {
                 .filter(top -> Files.exists(new LocalVolume(top).data()) && !top.toString().endsWith(DELETED_SUFFIX)).toList();
     }
 
-    Path top() {
-        return top;
+    /** The data directories in a node's directory of volumes, with the instances that their markers name. */
+    static Map<Path, InstanceKey> instancesIn(Path directory) {
+        Map<Path, InstanceKey> instances = new HashMap<>();
+        try {
+            for (LocalVolume local : allIn(directory).stream().map(LocalVolume::new).toList()) {
+                local.marker().map(Marker::name).map(NAME::matcher).filter(Matcher::matches)
+                        .ifPresent(name -> instances.put(local.data(), InstanceKey.parse(name.group(1))));
+            }
+        } catch (IOException e) {
+            LOG.warn("Some volumes in {} are measured only when their records are known: {}", directory, e.toString());
+        }
+        return instances;
     }
 
     Path data() {

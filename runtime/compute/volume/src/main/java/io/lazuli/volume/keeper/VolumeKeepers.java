@@ -37,10 +37,14 @@ final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
             new SynchronousQueue<>(), Thread.ofPlatform().daemon().name("volume-", 1).factory(),
             new ThreadPoolExecutor.DiscardPolicy());
     private final Map<InstanceKey, KeeperRunner> runners = new HashMap<>();
+    /** The records come later, and a volume that the disk watch saw only then would count as growth. */
+    private final Map<Path, InstanceKey> foundAtStart;
     private volatile Runnable listener = () -> { };
 
+    /** It blocks. */
     VolumeKeepers(KeeperContext context) {
         this.context = context;
+        this.foundAtStart = LocalVolume.instancesIn(context.directory());
     }
 
     synchronized void wake(InstanceKey instance) {
@@ -113,8 +117,8 @@ final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
 
     @Override
     public synchronized Map<Path, InstanceKey> directories() {
-        Map<Path, InstanceKey> directories = new HashMap<>();
-        runners.forEach((key, runner) -> runner.users().views().forEach(view -> directories.put(view.local().top(), key)));
+        Map<Path, InstanceKey> directories = new HashMap<>(foundAtStart);
+        runners.forEach((key, runner) -> runner.users().views().forEach(view -> directories.put(view.local().data(), key)));
         return directories;
     }
 

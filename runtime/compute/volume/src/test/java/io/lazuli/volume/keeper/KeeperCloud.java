@@ -204,9 +204,12 @@ final class KeeperCloud implements Clock, AutoCloseable {
             program = null;
             users = new VolumeUsers(KeeperCloud.this, () -> { });
             users.assign(assigned);
-            keeper = new VolumeKeeper(new KeeperContext(name, directory.resolve(name), catalog, KeeperCloud.this::packs,
-                    spec -> true, KeeperCloud.this, () -> ids.get(), Duration.ofMinutes(1), new ProjectPermits(1, 1), level),
-                    KEY, users, () -> { });
+            keeper = new VolumeKeeper(context(), KEY, users, () -> { });
+        }
+
+        KeeperContext context() {
+            return new KeeperContext(name, directory.resolve(name), catalog, KeeperCloud.this::packs, spec -> true,
+                    KeeperCloud.this, () -> ids.get(), Duration.ofMinutes(1), new ProjectPermits(1, 1), level);
         }
 
         Path top() {

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,6 +93,15 @@ class VolumeSizeTest {
 
         assertEquals(5, VolumeCounting.usedBytes(cloud.volume(), new DiskUsage(5, 105), 1_000));
         assertEquals(106, VolumeCounting.usedBytes(cloud.volume(), new DiskUsage(5, 106), 1_000));
+    }
+
+    @Test
+    void aNodeKnowsWhoseFilesItsVolumesHaveBeforeItReadsAnyRecord() throws Exception {
+        first.run(version(1, DATA));
+
+        try (VolumeKeepers restarted = new VolumeKeepers(first.context())) {
+            assertEquals(Map.of(first.top().resolve("data"), KeeperCloud.KEY), restarted.directories());
+        }
     }
 
     private Path reserveBlocks() throws IOException, InterruptedException {
