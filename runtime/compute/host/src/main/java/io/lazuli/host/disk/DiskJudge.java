@@ -29,7 +29,16 @@ final class DiskJudge {
     private static final int NAMED_PARTS = 4;
     private static final int MAX_NAMED = 3;
 
-    record Look(long freeBytes, Map<FileOwner, Long> bytes) {}
+    record Look(long freeBytes, Map<FileOwner, HeldSpace> spaces) {
+
+        long countedBytes(FileOwner owner) {
+            return spaces.get(owner).countedBytes();
+        }
+
+        long allocatedBytes(FileOwner owner) {
+            return spaces.getOrDefault(owner, HeldSpace.NONE).allocatedBytes();
+        }
+    }
 
     /** @param named the largest first */
     record Verdict(List<FileOwner> named, Optional<FileOwner> toStop) {}
@@ -68,8 +77,8 @@ final class DiskJudge {
         List<FileOwner> growing = fillers(baseline, now, minGrowthBytes).stream().filter(owner -> takers.isEmpty()
                 || takers.getFirst().equals(owner) || growthBytes(owner, baseline, now) >= reserveBytes / NAMED_PARTS).toList();
         List<FileOwner> named = Stream.of(takers, growing, large(now, takers)).flatMap(List::stream).distinct()
-                .sorted(Comparator.<FileOwner, Long>comparing(now.bytes()::get).reversed()).limit(MAX_NAMED).toList();
-        Predicate<FileOwner> isDecisive = owner -> isFull && now.freeBytes() + now.bytes().get(owner) >= reserveBytes;
+                .sorted(Comparator.comparingLong(now::countedBytes).reversed()).limit(MAX_NAMED).toList();
+        Predicate<FileOwner> isDecisive = owner -> isFull && now.freeBytes() + now.countedBytes(owner) >= reserveBytes;
         Optional<FileOwner> toStop = takers.stream().findFirst().filter(owner -> !stopped.contains(owner)).filter(isDecisive)
                 .or(() -> growing.stream().findFirst().filter(isDecisive));
         if (toStop.isPresent()) {
@@ -88,10 +97,10 @@ final class DiskJudge {
 
     /** The roles that have grown, by falling growth. It is empty unless roles have taken the greater part of the lost room. */
     private static List<FileOwner> fillers(Look before, Look now, long minGrowthBytes) {
-        long grownBytes = now.bytes().keySet().stream().mapToLong(owner -> growthBytes(owner, before, now))
+        long grownBytes = now.spaces().keySet().stream().mapToLong(owner -> growthBytes(owner, before, now))
                 .reduce(0, DiskUsage::sum);
         return 2 * grownBytes < before.freeBytes() - now.freeBytes() ? List.of()
-                : now.bytes().keySet().stream().filter(owner -> growthBytes(owner, before, now) >= minGrowthBytes)
+                : now.spaces().keySet().stream().filter(owner -> growthBytes(owner, before, now) >= minGrowthBytes)
                         .sorted(Comparator.<FileOwner>comparingLong(owner -> growthBytes(owner, before, now)).reversed())
                         .toList();
     }
@@ -105,11 +114,12 @@ final class DiskJudge {
             return List.of();
         }
         long lostBytes = ample == null ? 0 : ample.freeBytes() - now.freeBytes();
-        long minBytes = takers.stream().mapToLong(now.bytes()::get).max().orElse(Math.max(reserveBytes, lostBytes) / NAMED_PARTS);
-        return now.bytes().keySet().stream().filter(owner -> now.bytes().get(owner) >= minBytes).toList();
+        long minBytes =
+                takers.stream().mapToLong(now::countedBytes).max().orElse(Math.max(reserveBytes, lostBytes) / NAMED_PARTS);
+        return now.spaces().keySet().stream().filter(owner -> now.countedBytes(owner) >= minBytes).toList();
     }
 
     private static long growthBytes(FileOwner owner, Look before, Look now) {
-        return Math.max(0, now.bytes().get(owner) - before.bytes().getOrDefault(owner, 0L));
+        return Math.max(0, now.allocatedBytes(owner) - before.allocatedBytes(owner));
     }
 }

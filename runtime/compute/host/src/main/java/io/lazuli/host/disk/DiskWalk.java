@@ -13,7 +13,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +32,26 @@ public final class DiskWalk {
     private static final String ENTRY_FORMAT = "%d %y %n %s %b %H\\n";
     private static final int ENTRY_FIELDS = 6;
 
+    /** Each of the names of a file counts for its part of the file. */
+    private record Entry(boolean isTop, boolean isFile, long names, long lengthBytes, long allocatedBytes) {
+
+        static Entry of(String[] fields) {
+            return new Entry(fields[0].equals("0"), fields[1].equals("f"),
+                    fields[1].equals("d") ? 1 : Math.max(1, Long.parseLong(fields[2])), Long.parseLong(fields[3]),
+                    Long.parseLong(fields[4]) * DiskUsage.SECTOR_BYTES);
+        }
+
+        DiskUsage usage(boolean discountsXfs) {
+            long bytes = DiskUsage.entryBytes(lengthBytes, allocatedBytes, discountsXfs);
+            return isTop ? DiskUsage.ofTop(bytes) : new DiskUsage(isFile ? lengthBytes / names : 0, bytes / names);
+        }
+
+        HeldSpace heldSpace() {
+            long countedBytes = usage(false).diskBytes();
+            return new HeldSpace(countedBytes, Math.min(countedBytes, allocatedBytes / names));
+        }
+    }
+
     private DiskWalk() {}
 
     /**
@@ -39,29 +61,30 @@ public final class DiskWalk {
      * @throws IOException also if the machine has no GNU {@code find}
      */
     public static Map<Path, DiskUsage> measure(Collection<Path> tops, boolean discountsXfs) throws IOException {
+        return sum(tops, entry -> entry.usage(discountsXfs), DiskUsage::plus);
+    }
+
+    /** As {@link #measure}, for the disk watch. */
+    static Map<Path, HeldSpace> heldSpace(Collection<Path> tops) throws IOException {
+        return sum(tops, Entry::heldSpace, HeldSpace::plus);
+    }
+
+    private static <T> Map<Path, T> sum(Collection<Path> tops, Function<Entry, T> value, BinaryOperator<T> plus)
+            throws IOException {
         Map<String, Path> byName = new HashMap<>();
         tops.stream().filter(Files::exists).forEach(top -> byName.put(top.toAbsolutePath().toString(), top));
-        Map<Path, DiskUsage> usages = new HashMap<>();
+        Map<Path, T> usages = new HashMap<>();
         if (!byName.isEmpty()) {
             Stream<String> arguments = Stream.concat(byName.keySet().stream(), Stream.of("-xdev", "-printf", ENTRY_FORMAT));
             find(privilegedPrefix(), arguments, line -> {
                 String[] fields = line.split(" ", ENTRY_FIELDS);
-                usages.merge(byName.get(fields[ENTRY_FIELDS - 1]), usageOf(fields, discountsXfs), DiskUsage::plus);
+                usages.merge(byName.get(fields[ENTRY_FIELDS - 1]), value.apply(Entry.of(fields)), plus);
             });
         }
         if (usages.isEmpty() && byName.values().stream().anyMatch(Files::exists)) {
             throw new IOException("the files cannot be measured; install the package findutils");
         }
         return usages;
-    }
-
-    /** Each name of a file counts for its part of the file. */
-    private static DiskUsage usageOf(String[] fields, boolean discountsXfs) {
-        long names = fields[1].equals("d") ? 1 : Math.max(1, Long.parseLong(fields[2]));
-        long lengthBytes = Long.parseLong(fields[3]);
-        long bytes = DiskUsage.entryBytes(lengthBytes, Long.parseLong(fields[4]) * DiskUsage.SECTOR_BYTES, discountsXfs);
-        return fields[0].equals("0") ? DiskUsage.ofTop(bytes)
-                : new DiskUsage(fields[1].equals("f") ? lengthBytes / names : 0, bytes / names);
     }
 
     /** The words that run a command with access to all files of roles. It is empty for root, and without a user namespace. */

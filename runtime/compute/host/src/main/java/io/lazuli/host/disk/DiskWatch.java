@@ -94,17 +94,17 @@ final class DiskWatch {
             logs.trimTo(judge.isLow(freeBytes) ? needs.reserveBytes() / LOG_PARTS_OF_RESERVE
                     : needs.disk().totalBytes() / LOG_PARTS_OF_DISK);
         }
-        Map<FileOwner, Long> bytes = files.bytesByOwner();
+        Map<FileOwner, HeldSpace> spaces = files.spaceByOwner();
         long endNanos = Clock.system().nanos();
         nextMeasurementNanos = endNanos + Math.max(AMPLE_INTERVAL.toNanos(), AMPLE_PAUSE_FACTOR * (endNanos - beginNanos));
         // The room is read again. Otherwise a baseline could have files whose room is lost only later, and they would not count.
-        return new DiskJudge.Look(needs.disk().freeBytes(), bytes);
+        return new DiskJudge.Look(needs.disk().freeBytes(), spaces);
     }
 
     /** Sizes are rounded down to a power of two, because each new text is logged and sent to all nodes. */
     private String warning(List<FileOwner> named, DiskJudge.Look look) {
         return "on the nearly full disk of " + node + ", " + named.stream()
-                .map(owner -> owner + " has at least " + Long.highestOneBit(look.bytes().get(owner) >> 20) + " MiB in "
+                .map(owner -> owner + " has at least " + Long.highestOneBit(look.countedBytes(owner) >> 20) + " MiB in "
                         + files.placeOf(owner))
                 .collect(Collectors.joining(" and ")) + "; make it keep fewer files, or it is stopped when they fill the disk";
     }

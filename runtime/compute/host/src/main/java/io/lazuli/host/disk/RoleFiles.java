@@ -20,17 +20,18 @@ import java.util.function.Supplier;
 public record RoleFiles(Path host, Supplier<Map<Path, InstanceKey>> volumes, Supplier<Map<Long, InstanceKey>> processes) {
 
     /** Blocks. It measures volumes itself, because their keepers lag, and {@code fallocate} takes a disk at once. */
-    Map<FileOwner, Long> bytesByOwner() throws IOException {
+    Map<FileOwner, HeldSpace> spaceByOwner() throws IOException {
         Map<Path, FileOwner> owners = new HashMap<>();
         for (Map.Entry<Path, InstanceKey> volume : volumes.get().entrySet()) {
             if (sharesDisk(volume.getKey())) {
                 owners.put(volume.getKey(), FileOwner.of(volume.getValue()));
             }
         }
-        Map<FileOwner, Long> bytes = WorkFiles.bytesByOwner(host);
-        WorkFiles.bytesByOwner(owners).forEach((owner, more) -> bytes.merge(owner, more, DiskUsage::sum));
-        DeletedFiles.bytesByOwner(host, processes.get()).forEach((owner, more) -> bytes.merge(owner, more, DiskUsage::sum));
-        return bytes;
+        Map<FileOwner, HeldSpace> spaces = WorkFiles.spaceByOwner(host);
+        WorkFiles.spaceByOwner(owners).forEach((owner, more) -> spaces.merge(owner, more, HeldSpace::plus));
+        DeletedFiles.bytesByOwner(host, processes.get())
+                .forEach((owner, bytes) -> spaces.merge(owner, HeldSpace.of(bytes), HeldSpace::plus));
+        return spaces;
     }
 
     /** Sizes are compared too, because each subvolume of btrfs has its own device. It is false for a missing directory. */

@@ -33,7 +33,7 @@ final class WorkFiles extends SimpleFileVisitor<Path> {
     private WorkFiles() {}
 
     /** @param host has {@code instances/DEPLOYMENT.ROLE.RUN}, the like in {@code takeovers}, and {@code work/DEPLOYMENT} */
-    static Map<FileOwner, Long> bytesByOwner(Path host) throws IOException {
+    static Map<FileOwner, HeldSpace> spaceByOwner(Path host) throws IOException {
         Map<Path, FileOwner> owners = new HashMap<>();
         List<Path> runs = new ArrayList<>(entries(host.resolve("instances")));
         runs.addAll(entries(host.resolve("takeovers")));
@@ -46,23 +46,23 @@ final class WorkFiles extends SimpleFileVisitor<Path> {
         for (Path shared : entries(host.resolve("work"))) {
             owners.put(shared, new FileOwner(shared.getFileName().toString(), ""));
         }
-        return bytesByOwner(owners);
+        return spaceByOwner(owners);
     }
 
     /** Without GNU {@code find}, as on macOS, it counts lengths. */
-    static Map<FileOwner, Long> bytesByOwner(Map<Path, FileOwner> owners) throws IOException {
-        Map<Path, DiskUsage> usages = new HashMap<>();
+    static Map<FileOwner, HeldSpace> spaceByOwner(Map<Path, FileOwner> owners) throws IOException {
+        Map<Path, HeldSpace> usages = new HashMap<>();
         try {
-            usages.putAll(DiskWalk.measure(owners.keySet(), false));
+            usages.putAll(DiskWalk.heldSpace(owners.keySet()));
         } catch (IOException e) {
             LOG.debug("The lengths of files count in place of their blocks", e);
             for (Path directory : owners.keySet()) {
-                usages.put(directory, new DiskUsage(0, bytesBelow(directory)));
+                usages.put(directory, HeldSpace.of(bytesBelow(directory)));
             }
         }
-        Map<FileOwner, Long> bytes = new HashMap<>();
-        usages.forEach((directory, usage) -> bytes.merge(owners.get(directory), usage.diskBytes(), DiskUsage::sum));
-        return bytes;
+        Map<FileOwner, HeldSpace> spaces = new HashMap<>();
+        usages.forEach((directory, usage) -> spaces.merge(owners.get(directory), usage, HeldSpace::plus));
+        return spaces;
     }
 
     static List<Path> entries(Path directory) throws IOException {

@@ -97,7 +97,26 @@ class DiskJudgeTest {
         assertEquals(NOTHING, look(0, 800, 0));
     }
 
+    @Test
+    void aRoleThatFillsItsSparseFileIsStopped() {
+        look(5_000, HeldSpace.NONE, new HeldSpace(9_000L << 20, 0));
+
+        assertEquals(Optional.of(LEAK), look(0, HeldSpace.NONE, new HeldSpace(9_000L << 20, 5_000L << 20)).toStop());
+    }
+
+    @Test
+    void aNewSparseFileIsNotBlamedForAnothersGrowth() {
+        look(5_000, 0, 0);
+
+        assertEquals(new Verdict(List.of(LEAK), Optional.of(LEAK)),
+                look(0, new HeldSpace(20_000L << 20, 0), HeldSpace.of(5_000L << 20)));
+    }
+
     private Verdict look(long free, long cache, long leak) {
-        return judge.judge(new Look(free << 20, Map.of(CACHE, cache << 20, LEAK, leak << 20)));
+        return look(free, HeldSpace.of(cache << 20), HeldSpace.of(leak << 20));
+    }
+
+    private Verdict look(long free, HeldSpace cache, HeldSpace leak) {
+        return judge.judge(new Look(free << 20, Map.of(CACHE, cache, LEAK, leak)));
     }
 }

@@ -30,7 +30,7 @@ class ImageFilesTest {
 
         assertEquals(IdSpace.get().groups().toMachine(102), (int) Files.getAttribute(closed, "unix:gid"));
         assertEquals(1, OwnedFiles.bytes(run) >> 20);
-        assertEquals(1, WorkFiles.bytesByOwner(host).get(new FileOwner("shop", "web")) >> 20);
+        assertEquals(1, WorkFiles.spaceByOwner(host).get(new FileOwner("shop", "web")).countedBytes() >> 20);
         new WorkDirectories(run.getParent()).sweep();
         assertTrue(Files.notExists(run));
         assertEquals(0, OwnedFiles.bytes(run));

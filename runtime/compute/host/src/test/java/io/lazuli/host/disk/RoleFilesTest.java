@@ -38,6 +38,7 @@ class RoleFilesTest {
         }
 
         assertEquals(10, mibOf(Map.of()));
+        assertEquals(2, spaceOf(Map.of()).allocatedBytes() / MIB);
         assertEquals(8 * MIB, DiskWalk.measure(List.of(run), false).get(run).lengthBytes());
     }
 
@@ -98,6 +99,10 @@ class RoleFilesTest {
     }
 
     private long mibOf(Map<Long, InstanceKey> processes) throws IOException {
-        return new RoleFiles(host, Map::of, () -> processes).bytesByOwner().get(FileOwner.of(WEB)) / MIB;
+        return spaceOf(processes).countedBytes() / MIB;
+    }
+
+    private HeldSpace spaceOf(Map<Long, InstanceKey> processes) throws IOException {
+        return new RoleFiles(host, Map::of, () -> processes).spaceByOwner().get(FileOwner.of(WEB));
     }
 }
