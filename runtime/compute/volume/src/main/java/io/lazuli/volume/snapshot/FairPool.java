@@ -50,13 +50,18 @@ final class FairPool {
         }
     }
 
-    private final long capacity;
+    private long capacity;
     /** The oldest first. */
     private final Set<Claim> claims = new LinkedHashSet<>();
     private boolean isDecided;
 
     FairPool(long capacity) {
         this.capacity = capacity;
+    }
+
+    synchronized void resize(long newCapacity) {
+        isDecided &= capacity == newCapacity;
+        capacity = newCapacity;
     }
 
     Claim claim(String project) {

@@ -16,7 +16,7 @@ final class Watches implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Watches.class);
     private static final FairPool INSTANCES = new FairPool(Inotify.MAX_INSTANCES);
-    private static final FairPool WATCHES = new FairPool(Inotify.maxWatches());
+    private static final FairPool WATCHES = new FairPool(0);
     /** A growing tree asks for its share again after so many new watches. */
     private static final int WATCHES_PER_REQUEST = 256;
     private static final String NO_INSTANCE = "no inotify instance is left for its project";
@@ -40,6 +40,8 @@ final class Watches implements AutoCloseable {
 
     /** A walk must follow. If another tree must give its instance back first, a later call gets that. */
     void start(int knownDirectories) {
+        // An administrator may have raised the limit.
+        WATCHES.resize(Inotify.maxWatches());
         if (inotify == null && keepShare(knownDirectories)) {
             Inotify.open().ifPresentOrElse(opened -> inotify = opened, () -> giveUp(NO_INSTANCE));
         }

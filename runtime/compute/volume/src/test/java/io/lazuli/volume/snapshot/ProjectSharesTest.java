@@ -40,6 +40,17 @@ class ProjectSharesTest {
     }
 
     @Test
+    void aRefusedClaimIsGrantedWhenTheLimitIsRaised() {
+        FairPool pool = new FairPool(100);
+        FairPool.Claim claim = pool.claim("red");
+        assertFalse(claim.request(150));
+
+        pool.resize(200);
+
+        assertTrue(claim.request(150));
+    }
+
+    @Test
     void aProjectWithoutAPermitDoesNotWaitForAnotherThatHoldsAll() throws InterruptedException {
         ProjectPermits permits = new ProjectPermits(2, 3);
         assertTrue(permits.acquire("red", 2, Duration.ZERO).isPresent());

@@ -47,7 +47,7 @@ public final class Inotify implements AutoCloseable {
         try {
             return Long.parseLong(Files.readAllLines(MAX_WATCHES).getFirst());
         } catch (IOException e) {
-            LOG.warn("The watches of volumes are not shared by project, because their limit is unknown: {}", e.toString());
+            LOG.debug("The watches of volumes are not shared by project, because their limit is unknown: {}", e.toString());
             return Long.MAX_VALUE;
         }
     }
