@@ -71,7 +71,10 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
                 .flatMap(text -> JavaOptions.applying(text, code.memoryMib()).stream()).toList();
         boolean hidden = !options.isEmpty() && variables.stream().anyMatch(
                 name -> code.grant().secrets().containsKey(name) || Secrets.isMasked(name, environment.getOrDefault(name, "")));
-        arguments.addAll(0, hidden ? List.of(SECRET_OPTIONS) : options);
+        // Java reads no argument file that another one names.
+        List<String> piped = options.stream().filter(option -> hidden && !option.startsWith("@")).toList();
+        arguments.addAll(0, !hidden ? options
+                : options.stream().map(option -> piped.contains(option) ? SECRET_OPTIONS : option).distinct().toList());
         container.ifPresent(present -> arguments.addAll(0, present.jvmOptions(environment)));
         // A JVM reports this variable in the role's log. Its own option needs no such line.
         boolean secret = code.grant().secrets().containsKey(TrustFiles.JAVA_VARIABLE);
@@ -82,7 +85,7 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
         arguments.addAll(0, List.of(
                 "-Xmx" + code.memoryMib() + "m", "-XX:+ExitOnOutOfMemoryError",
                 "-Djava.io.tmpdir=" + code.place().workDirectory().toAbsolutePath().resolve(JAVA_TEMPORARY_DIRECTORY)));
-        return new Launch(JAVA_HOME.resolve("bin/java").toString(), arguments, environment, hidden ? options : List.of());
+        return new Launch(JAVA_HOME.resolve("bin/java").toString(), arguments, environment, piped);
     }
 
     Launch withProgram(String executable) {

@@ -140,6 +140,10 @@ class ProgramFilesTest {
 
         settings.put("JAVA_OPTS", "-Dpassword=sesame " + secret.secrets().get("JAVA_OPTS"));
         assertEquals(List.of("true false"), run(new ProgramFiles(new PackageTrees(), true), jar, Grant.NONE, "java", "Show"));
+
+        Path file = Files.writeString(directory.resolve("options"), "-Dx=\"a \\\"b\\\"\\nEND\\n#\\\\\"");
+        settings.put("JAVA_OPTS", "-Dpassword=sesame -Dx=replaced @" + file);
+        assertEquals(List.of("true false"), run(new ProgramFiles(new PackageTrees(), true), jar, Grant.NONE, "java", "Show"));
     }
 
     /** @return the lines of its output */
