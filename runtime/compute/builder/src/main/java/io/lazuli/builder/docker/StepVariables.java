@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * Passes settings, secrets and mirrors to the steps of one Dockerfile. Secrets, mirrors and masked settings travel in the
@@ -20,6 +21,9 @@ final class StepVariables {
             "LAZULI_NPMRC", new ToolFile("/dev/shm/npmrc", "NPM_CONFIG_GLOBALCONFIG", ""),
             "LAZULI_MAVEN_SETTINGS", new ToolFile("/dev/shm/settings.xml", "MAVEN_ARGS", "--global-settings "),
             "LAZULI_NUGET_CONFIG", new ToolFile("/dev/shm/nuget.config", "NUGET_MIRROR_CONFIG", ""));
+    /** The names that the shell would drop, and those that mean something to it or to buildah. */
+    private static final Pattern RESERVED = Pattern.compile("(?i)[0-9_].*|.*\\W.*|PATH|HOME|TMPDIR|GODEBUG|(OLD)?PWD|.*_PROXY"
+            + "|REGISTRY_AUTH_FILE|STORAGE_(DRIVER|OPTS)|(LAZULI|BUILDAH|CONTAINERS?|OCICRYPT|LD|XDG)_.*");
 
     final Map<String, String> environment = new TreeMap<>();
     final List<String> options = new ArrayList<>();
@@ -35,8 +39,14 @@ final class StepVariables {
 
     StepVariables(Dockerfile file, Map<String, String> secrets, Map<String, String> mirrors) {
         this.file = file;
-        file.arguments().entrySet().stream().filter(argument -> !Secrets.isMasked(argument.getKey(), argument.getValue()))
-                .forEach(argument -> options.add("--build-arg=" + argument.getKey() + "=" + argument.getValue()));
+        file.arguments().forEach((name, value) -> {
+            if (!Secrets.isMasked(name, value)) {
+                options.add("--build-arg=" + name + "=" + value);
+            } else if (!RESERVED.matcher(name).matches()) {
+                // The script has a carrier too, but that does not replace the default of an ONBUILD ARG.
+                passByEnvironment(name, value);
+            }
+        });
         secrets.forEach((name, value) -> {
             String carrier = "LAZULI_SECRET_" + environment.size();
             environment.put(carrier, value);
@@ -45,7 +55,7 @@ final class StepVariables {
         mirrors.forEach(this::offer);
     }
 
-    /** No user chooses the name, so the variable cannot change buildah itself. */
+    /** The name must not change what buildah itself does. */
     void passByEnvironment(String name, String value) {
         environment.put(name, value);
         options.add("--build-arg=" + name);

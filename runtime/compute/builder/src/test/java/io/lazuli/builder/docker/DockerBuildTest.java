@@ -236,7 +236,7 @@ class DockerBuildTest {
                 ENV COPIED=$API_TOKEN
                 RUN env; printf '%s|' "$URL" "$TOP" "$COPIED" "$SIGNING_KEY" $PASSWORD $BUILDAH_ISOLATION >/values
                 RUN cat /proc/[0-9]*/cmdline | tr '\\0' ' ' >/tmp/all; grep -c 'MODE=show[n]' /tmp/all >/seen; \\
-                    grep -c 'sesam[e]' /tmp/all >/leaked; grep -c -e 'arg=USE_AUT[H]' /tmp/all >>/leaked; true
+                    grep -c 'sesam[e]' /tmp/all >/leaked; grep -c -e 'arg=USE_AUT[H]=' /tmp/all >>/leaked; true
                 """;
         String others = "|sesame-1\nsesame-2|sesame-compose|token=sesame|";
 
@@ -250,6 +250,15 @@ class DockerBuildTest {
         node.settings.put("API_TOKEN", "changed");
         assertFiles(node.build(dockerfile),
                 Map.of("values", "0:0 https://user:changed@host.invalid/1|top-changed|changed" + others));
+    }
+
+    @Test
+    void aMaskedSettingReplacesTheDefaultInATriggerOfTheBaseImage() throws Exception {
+        node.images.registry.get("busybox").set("OnBuild", "[\"ARG API_TOKEN=default\"]");
+        node.settings.put("API_TOKEN", "sesame");
+
+        assertFiles(node.build(FROM + "RUN echo $API_TOKEN >/token"), Map.of("token", "0:0 sesame"));
+        assertFalse(node.log().contains("sesame"), node.log());
     }
 
     @Test
