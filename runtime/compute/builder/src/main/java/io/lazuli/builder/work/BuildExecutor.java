@@ -161,7 +161,8 @@ public final class BuildExecutor {
             Path directory = directories.take("probe-" + UUID.randomUUID());
             try {
                 HostParts parts = host();
-                return new NodeShell(parts, PROBE, sandbox, new BuildProcesses(parts, PROBE, "", 0, cancellation, LineStream::new))
+                return new NodeShell(parts, PROBE, sandbox,
+                        new BuildProcesses(parts, PROBE, "", 0, cancellation, LineStream::new))
                         .versions(language, directory);
             } finally {
                 cancellation.forbidInterrupt();
