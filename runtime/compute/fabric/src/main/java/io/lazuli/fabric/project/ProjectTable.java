@@ -9,10 +9,12 @@ import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.Quotas;
 import io.lazuli.fabric.project.ProjectEntry.Phase;
+import io.lazuli.service.documents.Documents;
 import io.lazuli.service.network.NetworkPolicy;
 import io.lazuli.service.network.ProjectNetwork;
 import io.lazuli.service.network.ProjectNetwork.SharedPort;
 import io.lazuli.service.projects.StorageQuotas;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -32,10 +34,12 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries, CloudNetwork
     /** The name of the document. */
     public static final String DOCUMENT = "projects";
     public static final int MAX_PROJECTS = 500;
-    /** Of all projects together. A shared port takes up to 240 bytes, so these and the projects fit into the document. */
+    /** Of all projects together. A shared port takes up to 240 bytes of the document. */
     public static final int MAX_SHARED_PORTS = 2_000;
     /** The same for their egress and opened lists, whose entries take up to 60 bytes. */
     public static final int MAX_DESTINATIONS = 5_000;
+    /** The rest of the document is for the marks of removals, which take about 40 bytes each. */
+    static final int MAX_SETTINGS_BYTES = Documents.MAX_BYTES - 4_096;
 
     /** Of a cloud that does not use projects. */
     public static final ProjectTable INITIAL = new ProjectTable(new TreeMap<>()).with(ProjectEntry.DEFAULT);
@@ -75,6 +79,21 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries, CloudNetwork
             root.set("network", NetworkJson.json(network));
         }
         return root.toString();
+    }
+
+    /** Fails if it has grown beyond its document, which the limits of the single lists do not rule out. A removal always fits. */
+    void requireRoomAfter(ProjectTable before) {
+        int bytes = settingsBytes();
+        if (bytes > MAX_SETTINGS_BYTES && bytes > before.settingsBytes()) {
+            throw new FabricException(FabricErrorCode.QUOTA_EXCEEDED, "the settings of all projects together may take "
+                    + MAX_SETTINGS_BYTES + " bytes; first remove a project, or some quotas, grants or network rules");
+        }
+    }
+
+    private int settingsBytes() {
+        SortedMap<String, ProjectEntry> unmarked = new TreeMap<>(entries);
+        unmarked.replaceAll((name, entry) -> entry.in(Phase.OPEN, ""));
+        return new ProjectTable(unmarked, network).text().getBytes(StandardCharsets.UTF_8).length;
     }
 
     /** The fields that backups hold too. */

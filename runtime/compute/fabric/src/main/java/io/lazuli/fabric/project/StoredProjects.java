@@ -50,7 +50,9 @@ public record StoredProjects(Documents documents, FormatLevel level, Clock clock
     /** @param change free of side effects */
     public CompletionStage<ProjectTable> change(UnaryOperator<ProjectTable> change) {
         return update(ProjectTable.DOCUMENT, text -> {
-            ProjectTable changed = change.apply(ProjectTable.of(text));
+            ProjectTable before = ProjectTable.of(text);
+            ProjectTable changed = change.apply(before);
+            changed.requireRoomAfter(before);
             if (changed.hasNetworkSettings() && !level.hasReached(FormatLevel.NETWORKS)) {
                 throw new FabricException(FabricErrorCode.UNAVAILABLE, NODES_LACK_NETWORKS);
             }

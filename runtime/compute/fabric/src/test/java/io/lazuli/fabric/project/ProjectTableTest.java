@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.Quotas;
 import io.lazuli.service.documents.Documents;
@@ -12,6 +13,7 @@ import io.lazuli.service.network.Destination;
 import io.lazuli.service.network.NetworkPolicy;
 import io.lazuli.service.network.ProjectNetwork;
 import io.lazuli.service.network.ProjectNetwork.SharedPort;
+import io.lazuli.service.projects.StorageQuotas;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -63,5 +66,21 @@ class ProjectTableTest {
         assertEquals(table, ProjectTable.of(Optional.of(table.text())));
         assertThrows(FabricException.class,
                 () -> table.changedRules(entries.firstKey(), own -> own.withEgress(Optional.of(List.of(longest)))));
+    }
+
+    @Test
+    void aFullTableRefusesMoreSettingsAndCanStillLoseSome() {
+        ProjectEntry blue = ProjectEntry.open("blue", "blue", true, new Quotas(10, 0), 1);
+        int freeBytes = ProjectTable.MAX_SETTINGS_BYTES - ProjectTable.INITIAL.added(blue.createdBy("x")).text().length();
+        ProjectTable full = ProjectTable.INITIAL.added(blue.createdBy("x".repeat(1 + freeBytes)));
+        full.requireRoomAfter(ProjectTable.INITIAL);
+        ProjectTable overfull = full.changed("blue", entry -> entry.withStorage(new StorageQuotas(1, 0, 0, 0)));
+
+        FabricException refusal = assertThrows(FabricException.class, () -> overfull.requireRoomAfter(full));
+        assertEquals(FabricErrorCode.QUOTA_EXCEEDED, refusal.code());
+        overfull.changed("blue", entry -> entry.with(true, Quotas.NONE)).requireRoomAfter(overfull);
+        ProjectTable closing = full.closing("blue", new UUID(0, 0).toString());
+        closing.requireRoomAfter(full);
+        assertTrue(closing.text().length() <= Documents.MAX_BYTES);
     }
 }
