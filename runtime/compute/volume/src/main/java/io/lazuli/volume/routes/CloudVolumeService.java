@@ -85,7 +85,11 @@ record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricServ
     public VolumeApi.Detail order(VolumeApi.PlaceOrder request, Call call) {
         call.note(request.restore() == null ? "snapshot" : "restore of snapshot " + request.restore());
         Found found = find(request, call);
-        if (request.restore() == null && !VolumeRequests.knows(found.volume(), request.requestId())) {
+        if (VolumeRequests.knows(found.volume(), request.requestId())) {
+            // A repetition skips the quota, so it must order nothing, even if its id has been deleted since.
+            return update(found, volume -> found.requests().resume(volume, request.requestId())).detail();
+        }
+        if (request.restore() == null) {
             quota.check(found.context().projectOf(found.volume()));
         }
         return update(found, volume -> request.restore() == null

@@ -134,7 +134,7 @@ record VolumeRequests(VolumeContext context) {
     }
 
     /** Carries out the request's order if no holder is there to do it. */
-    private Volume resume(Volume volume, String requestId) {
+    Volume resume(Volume volume, String requestId) {
         return volume.order().filter(order -> order.requestId().equals(requestId) && !volume.home().isHeld())
                 .map(order -> volume.fulfil(order, context.nowMillis())).orElse(volume);
     }

@@ -65,6 +65,13 @@ class VolumeRequestsTest {
     }
 
     @Test
+    void theRepetitionOfACancelledOrderOrdersNothing() {
+        Volume cancelled = VolumeRequests.cancel(UP.restore(HELD, "a", 1, ""), "a");
+
+        assertEquals(HELD, UP.resume(cancelled, "a"));
+    }
+
+    @Test
     void anOrderNeedsAHolderThatCanActAndReplacesOnlyOneThatFails() {
         assertRefused("VolumeUnavailable", () -> AWAY.restore(HELD, "a", 1, ""));
         assertRefused("VolumeUnavailable", () -> UP.snapshot(LOST, "a", ""));
