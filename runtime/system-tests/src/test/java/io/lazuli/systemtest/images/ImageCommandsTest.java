@@ -186,6 +186,25 @@ class ImageCommandsTest {
     }
 
     @Test
+    void theQuotaOfTheDefaultProjectRefusesNoUploadForAnother() throws IOException {
+        cloud.command("project", "create", "roomy", "--no-sandbox");
+        String options = " --port 80 --count web=0 --min-ready 0";
+        assertSays("deploy " + large(20).writeLayout(folder.resolve("atlas"), "1") + " --name atlas --project roomy" + options,
+                "Deployed atlas");
+        byte[] bytes = new byte[1_200_000];
+        new Random(TestSeed.get()).nextBytes(bytes);
+        Path larger = new TestImage().layer(new TestTar().file("noise", 0644, bytes)).command("/noise")
+                .writeLayout(folder.resolve("larger"), "1");
+        cloud.command("project", "set", "default", "--max-images", "1M");
+        try {
+            cloud.command(("deploy " + larger + " --name atlas" + options).split(" "));
+            assertSays("deploy " + larger + " --name globe" + options, "of its quota of 1.0 MiB for images");
+        } finally {
+            cloud.command("project", "set", "default", "--max-images", "none");
+        }
+    }
+
+    @Test
     void deploysAtTheSameTimeCannotPassTheQuotaTogether() throws IOException {
         cloud.command("project", "create", "raced", "--no-sandbox", "--max-images", "1M");
         List<String> lines = new ArrayList<>();

@@ -39,8 +39,10 @@ public interface ImageStore {
             return of(Requester.of(call));
         }
 
+        /** An operator of the cloud need not name the deployment's project. Then only the deploy knows which quota applies. */
         static Sender of(Requester requester) {
-            return new Sender(requester.caller(), requester.admittedIn().orElse(requester.project()));
+            return new Sender(requester.caller(), requester.admittedIn().orElse(requester.project()),
+                    requester.admittedIn().or(requester::named).isPresent());
         }
     }
 
