@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,21 +23,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Refuses new databases of a project that has reached a quota. A hidden database counts too, because it is about to be live.
- * Methods block.
+ * Refuses new databases of a project that has reached a quota or the {@link DatabaseReserve} of the others. A hidden database
+ * counts too, because it is about to be live. Methods block.
  *
  * @param statusById asks the supervisor of a database
  */
-record DatabaseQuotas(StorageQuotas.Source quotas, Function<String, CompletionStage<DatabaseStatus>> statusById) {
+record DatabaseQuotas(StorageQuotas.Source quotas, Function<String, CompletionStage<DatabaseStatus>> statusById,
+        Supplier<DatabaseReserve> reserve) {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseQuotas.class);
     /** One silent supervisor must not hold up the list of projects. */
     private static final long STATUS_TIMEOUT_MILLIS = 2_000;
 
-    /** Checks both quotas before the work for a new database begins. */
+    /** Checks both quotas and the reserve before the work for a new database begins. */
     void check(Catalog catalog, String project, String name) {
         StorageQuotas limits = Blocking.await(quotas.of(project));
         checkCount(catalog, project, name, limits);
+        reserve.get().check(catalog, project, name);
         long limitBytes = limits.limit(StorageKind.DATABASE_BYTES);
         long usedBytes = limitBytes == 0 ? 0 : sizesBytes(catalog, Set.of(project)).getOrDefault(project, 0L);
         if (limitBytes != 0 && usedBytes >= limitBytes) {
@@ -48,8 +51,10 @@ record DatabaseQuotas(StorageQuotas.Source quotas, Function<String, CompletionSt
     /** The change that adds the entry. It counts in the catalog's own write, so two requests cannot pass the quota together. */
     UnaryOperator<Catalog> adding(CatalogEntry entry) {
         StorageQuotas limits = Blocking.await(quotas.of(entry.project()));
+        DatabaseReserve ofOthers = reserve.get();
         return stored -> {
             checkCount(stored, entry.project(), entry.name(), limits);
+            ofOthers.check(stored, entry.project(), entry.name());
             return stored.added(entry);
         };
     }

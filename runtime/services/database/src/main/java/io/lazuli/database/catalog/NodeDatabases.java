@@ -21,6 +21,7 @@ import io.lazuli.service.ServiceContext;
 import io.lazuli.service.databases.DatabaseOwners;
 import io.lazuli.service.keys.Keyring;
 import io.lazuli.service.periodic.Periodic;
+import io.lazuli.service.projects.Projects;
 import io.lazuli.service.projects.StorageGauge;
 import io.lazuli.service.projects.StorageKind;
 import io.lazuli.service.projects.StorageQuotas;
@@ -60,7 +61,7 @@ public final class NodeDatabases implements Service {
         Passwords passwords = new Passwords(node.require(Keyring.class));
         NodeIntentSync nodes = new NodeIntentSync(node, catalog);
         DatabaseQuotas quotas = new DatabaseQuotas(project -> node.require(StorageQuotas.Source.class).of(project),
-                id -> node.require(Supervisors.class).status(id));
+                id -> node.require(Supervisors.class).status(id), () -> DatabaseReserve.of(node.require(Projects.class)));
         CloudDatabases databases = new CloudDatabases(node, catalog, nodes, passwords, quotas);
         node.provide(StorageGauge.class,
                 new StorageGauge(StorageKind.DATABASE_COUNT, projects -> DatabaseQuotas.counts(catalog.read(), projects)));
