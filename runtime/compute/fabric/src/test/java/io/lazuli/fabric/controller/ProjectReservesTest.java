@@ -68,7 +68,8 @@ class ProjectReservesTest {
     }
 
     private void exists(String name, String project, int size) {
-        deployments.put(name, Samples.deployed(name).apply(new DeploymentEvent.TenancyChanged(new Tenancy(project, "", false), 0)));
+        deployments.put(name,
+                Samples.deployed(name).apply(new DeploymentEvent.TenancyChanged(new Tenancy(project, "", false), 0)));
         routes.put(name, size);
     }
 
