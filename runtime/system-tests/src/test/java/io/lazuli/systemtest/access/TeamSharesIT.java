@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.api.ApiJson;
 import io.lazuli.systemtest.support.SealedMachine;
 import io.lazuli.testing.Await;
 import io.lazuli.testsupport.Area;
@@ -51,7 +52,8 @@ class TeamSharesIT {
     private static final long DISK_RESERVE_MIB = 768;
     private static final String PROBE = "kind = web, command = [python3, probe.py, web]";
     private static final String IDLE = "kind = web, command = [sleep, \"600\"], instances = 0";
-    private static final String DOUBLING = "k0 = xxxxxxxxxxxxxxxx\n" + lines(27, k -> "k%d = ${k%d}${k%d}".formatted(k + 1, k, k));
+    private static final String DOUBLING =
+            "k0 = xxxxxxxxxxxxxxxx\n" + lines(27, k -> "k%d = ${k%d}${k%d}".formatted(k + 1, k, k));
 
     @AutoClose
     private static SealedMachine machine;
@@ -66,7 +68,8 @@ class TeamSharesIT {
     @BeforeAll
     static void start() throws IOException {
         machine = new SealedMachine("lazuli-shares", "-Dlazuli.fabric.max-deployments=" + MAX_DEPLOYMENTS
-                + " -Dlazuli.host.sandbox.max-processes=" + MAX_PROCESSES + " -Dlazuli.builds.cache.max-total=32MiB");
+                + " -Dlazuli.host.sandbox.max-processes=" + MAX_PROCESSES + " -Dlazuli.builds.cache.max-total=32MiB"
+                + " -Dlazuli.volumes.snapshot-interval=15s");
         Files.copy(Path.of("src/test/resources/images/load.py"), machine.home().resolve("load.py"));
         machine.runAsRoot("sh", "-ec", """
                 PATH=$PATH:/usr/sbin
@@ -225,11 +228,14 @@ class TeamSharesIT {
     @Test
     @Order(9)
     void aFloodOfLinesLeavesTheReserveFreeAndNoRequestOfTheOtherTeamHasFailed() throws IOException {
+        long stored = newestPeriodicSnapshot();
+        machine.inside("site", "shell", "date +%N >> data/marker");
         machine.inside("greedy", "shell",
                 "(yes $(printf %0500d 0) | head -c 300M; echo; echo the flood has ended) > /proc/$PPID/fd/1 2>&1 &");
         awaitText("logs greedy --tail 1", "the flood has ended");
 
-        assertTrue(Long.parseLong(machine.run("sh", "-c", "du -sm cloud/node-1/host/logs | cut -f1")) < 100);
+        Await.until("the other team's volume is stored by itself", () -> newestPeriodicSnapshot() > stored);
+        assertTrue(Long.parseLong(machine.run("sh", "-c", "du -sm cloud/node-1/log | cut -f1")) < 50);
         assertTrue(Long.parseLong(machine.run("sh", "-c", "df -m --output=avail cloud | tail -1")) > DISK_RESERVE_MIB);
         load.getOutputStream().close();
         List<String> answers = load.inputReader().lines().toList();
@@ -240,7 +246,13 @@ class TeamSharesIT {
 
     private static String tokenOfNewProject(String project) {
         machine.lazuli("project create " + project);
-        return machine.lazuli("token create of-" + project + " --role operator --project " + project);
+        return machine.lazuli("token create of-" + project + " --role owner --project " + project);
+    }
+
+    private static long newestPeriodicSnapshot() {
+        return ApiJson.tree(machine.lazuli("volume show site --json")).findParents("cause").stream()
+                .filter(snapshot -> snapshot.get("cause").asText().equals("periodic"))
+                .mapToLong(snapshot -> snapshot.get("number").asLong()).max().orElse(0);
     }
 
     private static String pidOfNode() {
