@@ -21,9 +21,12 @@ record Bubblewrap(List<String> command, boolean sizesTmpfs) {
     private static final Map<String, String> LINKS = Map.of("stdin", "/proc/self/fd/0", "stdout", "/proc/self/fd/1",
             "stderr", "/proc/self/fd/2", "fd", "/proc/self/fd", "core", "/proc/kcore", "pts", PLAIN_DEV + "/pts",
             "ptmx", "pts/ptmx");
-    /** Pid 1 gets the limit too, because the code can control it as a debugger. */
+    /**
+     * Pid 1 gets the limit too, because the code can control it as a debugger. AppArmor refuses this where pid 1 has another
+     * profile than the code, as on Ubuntu. The shared limit and the node's watch then hold it.
+     */
     private static final String LIMIT_INSIDE =
-            SandboxLimits.PRLIMIT + " --pid 1 \"$0\" && exec " + SandboxLimits.PRLIMIT + " \"$0\" -- \"$@\"";
+            SandboxLimits.PRLIMIT + " --pid 1 \"$0\" 2>/dev/null; exec " + SandboxLimits.PRLIMIT + " \"$0\" -- \"$@\"";
 
     /**
      * The whole command line.
