@@ -55,7 +55,7 @@ record ProcessBudget(long total, int setting, boolean hasRlimit, boolean root) {
 
     /** The kernel refuses one sandbox more than this. */
     int perSandbox() {
-        return (int) Math.min(setting, total / 4);
+        return (int) Math.min(setting, total / 2);
     }
 
     /** The kernel refuses all sandboxes together more than this. */

@@ -32,10 +32,10 @@ class ProcessBudgetTest {
     }
 
     @Test
-    void noSandboxGetsMoreThanAQuarterAndTheNodeKeepsOne() {
+    void noSandboxGetsMoreThanHalfAndTheNodeKeepsAQuarter() {
         assertEquals(Optional.of(new SandboxLimits.Processes(4_096, 30_000)),
                 new ProcessBudget(40_000, 4_096, true, false).rlimitOf(SandboxKind.PROGRAM));
-        assertEquals(Optional.of(new SandboxLimits.Processes(1_000, 3_000)),
+        assertEquals(Optional.of(new SandboxLimits.Processes(2_000, 3_000)),
                 new ProcessBudget(4_000, 4_096, true, true).rlimitOf(SandboxKind.CONTAINER));
     }
 
