@@ -35,8 +35,8 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The team alpha tries to take each pool of a secured node that is not root, and has only its own token. Meanwhile the site of the
- * team bravo is called at a constant rate, and its volume is stored after each attempt.
+ * The team alpha tries to take each pool of a secured node that is not root, and has only its own token. Meanwhile the site of
+ * the team bravo is called at a constant rate, and its volume is stored after each attempt.
  */
 @Tag(Area.ACCESS)
 @Needs({Prerequisite.NAMESPACES, Prerequisite.HUB, Prerequisite.PYTHON, Prerequisite.CURL, Prerequisite.PERL,
@@ -129,8 +129,8 @@ class TeamSharesIT {
     void filesInMemoryAndProcessesEndAtTheirLimits() throws IOException {
         deploy(alpha, "greedy", "roles.web { " + PROBE + ", resources.memory = 128M }\nroles.forks { " + PROBE + " }");
 
-        int forked = Integer.parseInt(machine.inside("forks-greedy", "shell",
-                "perl -e 'while (@p < 400) { $p = fork // last; $p or sleep(600), exit; push @p, $p } kill 9, @p; print 0 + @p'"));
+        int forked = Integer.parseInt(machine.inside("forks-greedy", "shell", "perl -e '"
+                + "while (@p < 400) { $p = fork // last; $p or sleep(600), exit; push @p, $p } kill 9, @p; print 0 + @p'"));
         assertTrue(forked > MAX_PROCESSES / 2 && forked < MAX_PROCESSES, "forked " + forked);
         machine.inside("greedy", "shell", "(for f in /dev/shm/a /dev/b; do head -c 100M /dev/zero > $f; done) >/dev/null 2>&1 &");
         awaitText("logs greedy", "out of memory");
@@ -159,7 +159,7 @@ class TeamSharesIT {
                 "echo https://user:$API_TOKEN@example.org; head -c 32M /dev/urandom > $XDG_CACHE_HOME/filler");
         assertTrue(log.contains("user:[hidden]@") && !log.contains("sesame"), log);
         for (String name : List.of("first", "second")) {
-            machine.run("sh", "-c", "lazuli " + build + name + " --build-command 'sleep 600' --token $0 >/dev/null 2>&1 &", alpha);
+            machine.run("sh", "-c", "lazuli $0 --build-command 'sleep 600' --token $1 >/dev/null 2>&1 &", build + name, alpha);
         }
         awaitText("builds --project alpha", "reserved for other projects");
 
