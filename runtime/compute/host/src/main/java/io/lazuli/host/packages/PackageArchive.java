@@ -146,6 +146,18 @@ final class PackageArchive implements AutoCloseable {
 
     /** Unpacks the libraries of a package that was checked. A link of a folder is none. @param directory exists and is empty */
     List<Path> unpackLibraries(Path directory) throws IOException, InvalidPackageException {
+        return unpackLibraries(zip, file, directory);
+    }
+
+    /** The same for the start of an instance, which must not wait in the {@link ListingPool} behind uploads. */
+    static void unpackLibraries(Path file, Path directory) throws IOException, InvalidPackageException {
+        try (ZipFile zip = new ZipFile(file.toFile())) {
+            unpackLibraries(zip, file, directory);
+        }
+    }
+
+    private static List<Path> unpackLibraries(ZipFile zip, Path file, Path directory)
+            throws IOException, InvalidPackageException {
         List<Path> libraries = new ArrayList<>();
         Set<String> links = PackedZip.isPacked(zip) ? ZipModes.read(file).links() : Set.of();
         List<? extends ZipEntry> entries = zip.stream()

@@ -183,8 +183,8 @@ public final class PackageCache {
         try {
             if (Files.notExists(libraries)) {
                 Path temporary = Files.createDirectory(temporary(digest));
-                try (PackageArchive archive = PackageArchive.open(jar)) {
-                    archive.unpackLibraries(temporary);
+                try {
+                    PackageArchive.unpackLibraries(jar, temporary);
                     Files.move(temporary, libraries, StandardCopyOption.ATOMIC_MOVE);
                 } finally {
                     DurableFiles.deleteTree(temporary);

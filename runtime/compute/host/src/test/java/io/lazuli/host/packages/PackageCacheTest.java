@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.PackageFetcher;
+import io.lazuli.packing.ListingPool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +54,21 @@ class PackageCacheTest {
         assertEquals(jars, open(cache));
         assertEquals(jars, open(cache()), "it is found again by the next process");
         assertEquals(1, fetches);
+    }
+
+    @Test
+    void aLargePackageOpensWhileAnUploadHasTheTurnForListsOfFiles() throws Exception {
+        RoleJarBuilder large = new RoleJarBuilder().conf("roles {}").entry("lib/a.jar", new byte[] {1});
+        for (int entry = 0; entry < 100; entry++) {
+            large.entry(entry + "x".repeat(50_000), new byte[0]);
+        }
+        handedOut = large.bytes();
+        digest = digestOf(handedOut);
+        ListingPool.Account upload = ListingPool.SHARED.open("");
+        try (upload) {
+            ListingPool.charge(Integer.MAX_VALUE);
+            assertEquals(1, CompletableFuture.supplyAsync(() -> open(cache())).get().libraries().size());
+        }
     }
 
     @Test
