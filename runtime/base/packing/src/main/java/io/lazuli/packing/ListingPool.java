@@ -33,13 +33,13 @@ public final class ListingPool {
     private final Permits medium = new Permits(MAX_PERMITS);
     private final Permits large = new Permits(1);
 
-    /** Others have used the pool for the whole wait. */
+    /** Others have had the turn for the whole wait. */
     public static final class BusyException extends RuntimeException {
 
         private static final long serialVersionUID = 1;
 
-        private BusyException() {
-            super("the node is busy with other large folders; try again, or leave out files that are not needed");
+        public BusyException(String message) {
+            super(message);
         }
     }
 
@@ -135,7 +135,8 @@ public final class ListingPool {
                 waiting.add(account);
                 for (long nanos = maxWait.toNanos(); !isNext(account); nanos = released.awaitNanos(nanos)) {
                     if (nanos <= 0) {
-                        throw new BusyException();
+                        throw new BusyException(
+                                "the node is busy with other large folders; try again, or leave out files that are not needed");
                     }
                 }
                 holders.add(account);

@@ -26,11 +26,12 @@ public final class ServiceConfText {
 
     private ServiceConfText() {}
 
-    /** @throws ConfigException whose message begins with {@code origin}, also for a text that expands too far */
+    /** @throws ConfigException whose message begins with {@code origin}, also for a new text that expands too far */
     public static ConfigObject parse(String text, String origin) {
-        return parse(text, origin, HoconLimits.FILE);
+        return ConfigFile.parse(text, each -> parseHocon(each, origin));
     }
 
+    /** The same within limits that also hold for a {@link StoredInput}. */
     public static ConfigObject parse(String text, String origin, HoconLimits limits) {
         return ConfigFile.parse(text, each -> BoundedHocon.parse(each, options(origin), limits));
     }
@@ -38,11 +39,16 @@ public final class ServiceConfText {
     /** Whether a valid text has a value such as {@code 1,5G}, which HOCON itself does not take. */
     public static boolean hasUnquotedComma(String text) {
         try {
-            BoundedHocon.parse(text, options(RoleFinder.SERVICE_CONF), HoconLimits.FILE);
+            parseHocon(text, RoleFinder.SERVICE_CONF);
             return false;
         } catch (ConfigException.Parse e) {
             return true;
         }
+    }
+
+    private static ConfigObject parseHocon(String text, String origin) {
+        return StoredInput.isOpen() ? BoundedHocon.parseStored(text, options(origin))
+                : BoundedHocon.parse(text, options(origin), HoconLimits.FILE);
     }
 
     private static ConfigParseOptions options(String origin) {

@@ -162,7 +162,7 @@ public final class Tree {
                     : item instanceof Item.Link link ? "link " + link.target() : "folder";
             sha256.update((each + "\0" + kind + "\0").getBytes(StandardCharsets.UTF_8));
             digestedBytes += each.length() + BYTES_PER_DIGESTED_ITEM + (item instanceof Item.File file ? file.bytes() : 0);
-            if (digestedBytes > MAX_DIGESTED_BYTES) {
+            if (digestedBytes > MAX_DIGESTED_BYTES && !StoredInput.isOpen()) {
                 throw PackingException.tooLarge("the paths that roles mount have more than " + (MAX_DIGESTED_BYTES >> 30)
                         + " GiB together; mount no folder several times");
             }

@@ -61,7 +61,7 @@ final class TreeCheck {
             linkChars.add(each.length() + (next == null ? 0 : (long) CHARS_PER_TARGET_CHAR * next.length()));
             return next;
         });
-        if (linkChars.sum() > MAX_LINK_CHARS) {
+        if (linkChars.sum() > MAX_LINK_CHARS && !StoredInput.isOpen()) {
             throw PackingException.tooLarge("the symbolic links take too long to follow, at '" + path
                     + "'; let them lead straight to their files");
         }

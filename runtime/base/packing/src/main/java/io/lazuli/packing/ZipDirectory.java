@@ -58,6 +58,10 @@ public final class ZipDirectory implements Closeable {
 
     /** The most that an end record says; 0 if there is none. An archive can have several, and the JDK may believe any. */
     public static long sizeBytes(Path archive) throws IOException {
+        if (StoredInput.isOpen()) {
+            // It was accepted for what its last end record says.
+            return place(archive).bytes();
+        }
         try (RandomAccessFile file = new RandomAccessFile(archive.toFile(), "r")) {
             long length = file.length();
             ByteBuffer tail = read(file, Math.max(0, length - MAX_SEARCHED_BYTES), MAX_SEARCHED_BYTES);

@@ -3,10 +3,12 @@ package io.lazuli.packing;
 import static io.lazuli.testsupport.HostileText.repeat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import io.lazuli.kernel.config.ConfigFile;
@@ -20,8 +22,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +69,39 @@ class HoconLimitsTest {
                 "a = x\n" + repeat("a = ${a}\":<n>\"\n", 100), "k0 = x\n" + repeat("k<n> = ${k<p>}\n", 200),
                 "k0 = xxxxxxxxxxxxxxxx\n" + repeat("k<n> = ${k<p>}${k<p>}\n", 14), "a = 1,5G\nb = ${a}")) {
             assertEquals(unbounded(text), bounded(text), text.substring(0, Math.min(text.length(), 80)));
+        }
+    }
+
+    @Test
+    void aFullFileOfDottedSettingsIsRead() {
+        String text = IntStream.range(0, 37).mapToObj(role -> repeat("roles.r" + role + ".settings.K<n>=1\n", 256))
+                .collect(Collectors.joining());
+        assertEquals(unbounded(text), bounded(text));
+    }
+
+    @Test
+    void theReadersOfAStoredTextBeyondTheLimitsTakeTurnsAndShareItsResult() throws Exception {
+        String text = "a = " + "x".repeat(100_000) + "\nb = " + "${a}".repeat(80);
+        FutureTask<ConfigObject> second = new FutureTask<>(() -> readStored(text));
+        ConfigObject first;
+        StoredInput stored = StoredInput.open();
+        try (stored) {
+            first = ServiceConfText.parse(text, "service.conf");
+            Thread thread = Thread.ofPlatform().start(second);
+            while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
+                Thread.yield();
+            }
+            assertEquals(Set.of("a", "b", "c"), CompletableFuture.supplyAsync(() -> readStored(text + "\nc = 1")).get().keySet());
+            assertFalse(second.isDone());
+        }
+        assertSame(first, second.get());
+        assertThrows(HoconLimitException.class, () -> bounded(text));
+    }
+
+    private static ConfigObject readStored(String text) {
+        StoredInput stored = StoredInput.open();
+        try (stored) {
+            return ServiceConfText.parse(text, "service.conf");
         }
     }
 

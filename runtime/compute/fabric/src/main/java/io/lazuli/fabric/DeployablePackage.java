@@ -31,6 +31,7 @@ import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.NetworkConf;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.ProgramCommand;
+import io.lazuli.host.packages.RoleKeys;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.host.packages.VolumeConf;
 import io.lazuli.host.packages.WorkflowConf;
@@ -67,6 +68,7 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
     /** Blocks (files). @throws FabricException with what is wrong with the package, the counts or the settings */
     static DeployablePackage read(String name, Path jar, Overrides overrides, FabricSettings settings) {
         try {
+            RoleKeys.checkNew(overrides.keys(), Map.of());
             PackageManifest manifest = RolePackage.read(jar);
             DeployablePackage checked = of(name, FileDigest.of(jar),
                     overrides.keys().isEmpty() ? manifest : RolePackage.describe(jar).manifest(overrides.keys()),

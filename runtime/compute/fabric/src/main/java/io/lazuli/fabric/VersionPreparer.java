@@ -12,8 +12,10 @@ import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.host.SecretRef;
+import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.PackageSource;
+import io.lazuli.host.packages.RoleKeys;
 import io.lazuli.service.keys.SecretValues;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +37,7 @@ record VersionPreparer(FabricActors actors, FabricSettings settings, PackageSour
 
     CompletionStage<DeployablePackage> prepare(
             DeploymentState state, Cause cause, String digest, Overrides earlier, Change change) {
-        return manifest(digest).thenCompose(packaged -> (cause == Cause.ROLLBACK
+        return manifestForChange(digest, earlier, change).thenCompose(packaged -> (cause == Cause.ROLLBACK
                 ? CompletableFuture.completedStage(
                         RoleValues.carriedOver(earlier, packaged, VolumeKeys.withRoles(change, earlier, packaged)))
                 : volumePaths.carriedOver(state, digest, packaged, earlier, change)).thenCompose(carried -> {
@@ -60,6 +62,18 @@ record VersionPreparer(FabricActors actors, FabricSettings settings, PackageSour
         })).thenCompose(checked -> cause == Cause.ROLLBACK ? CompletableFuture.completedStage(checked)
                 : volumePaths.keysBelowApp(state, checked.roles()).thenCompose(keys -> keys.values().isEmpty()
                         ? admitPolicies(state, checked) : prepare(state, cause, digest, earlier, change.with(keys))));
+    }
+
+    /** The keys are checked once the package is read, and so not on the caller's thread. */
+    private CompletionStage<PackageManifest> manifestForChange(String digest, Overrides earlier, Change change) {
+        return manifest(digest).thenApply(packaged -> {
+            try {
+                RoleKeys.checkNew(change.overrides().keys(), earlier.keys());
+                return packaged;
+            } catch (InvalidPackageException e) {
+                throw DeployablePackage.unreadable(e);
+            }
+        });
     }
 
     private CompletionStage<DeployablePackage> admitPolicies(DeploymentState state, DeployablePackage checked) {

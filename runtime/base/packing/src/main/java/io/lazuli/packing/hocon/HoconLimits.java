@@ -9,7 +9,7 @@ package io.lazuli.packing.hocon;
 public record HoconLimits(int maxChars, int maxValues, int maxSteps) {
 
     public static final HoconLimits FILE = new HoconLimits(4 << 20, 500_000, 10_000_000);
-    /** Of a key that is set by hand. One request can bring hundreds. */
+    /** Of a key that is newly set by hand. One request can bring hundreds. */
     public static final HoconLimits VALUE = new HoconLimits(32 << 10, 2_000, 20_000);
 
     /** Each bracket, part of a path and substitution is a level. The library recurses for all of them. */

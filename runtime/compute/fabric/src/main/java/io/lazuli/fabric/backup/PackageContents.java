@@ -86,7 +86,7 @@ public record PackageContents(StoredPackages packages) {
     /** Waits as long as a large package takes; the call ends by itself. */
     private String store(Path file) {
         try {
-            return packages.store(file).toCompletableFuture().join();
+            return packages.restore(file).toCompletableFuture().join();
         } catch (CompletionException e) {
             throw switch (Failures.cause(e)) {
                 case InvalidPackageException invalid ->

@@ -20,6 +20,7 @@ import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.FileDigest;
 import io.lazuli.packing.ListingPool;
 import io.lazuli.packing.ProcfileRules;
+import io.lazuli.packing.StoredInput;
 import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.store.RowStore;
 import java.io.IOException;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -112,13 +114,31 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
 
     @Override
     public CompletionStage<String> store(Path jar, String tenant) {
-        return retrying(uploads, () -> {
-            String digest = FileDigest.of(jar);
-            if (!rows.keep(digest) && !(blobs.keep(digest) && blobs.isReadable(digest))) {
-                write(digest, jar, check(jar, tenant));
-            }
-            return digest;
-        });
+        return retrying(uploads, () -> storeNow(jar, tenant));
+    }
+
+    /** As {@link #store(Path)} for a package of a backup, which is a {@link StoredInput}. Only the cloud's owners restore. */
+    public CompletionStage<String> restore(Path jar) {
+        return retrying(uploads, () -> asStored(() -> storeNow(jar, "")));
+    }
+
+    private String storeNow(Path jar, String tenant) throws IOException, InvalidPackageException {
+        String digest = FileDigest.of(jar);
+        if (!rows.keep(digest) && !(blobs.keep(digest) && blobs.isReadable(digest))) {
+            write(digest, jar, check(jar, tenant));
+        }
+        return digest;
+    }
+
+    private interface Reading<T> {
+        T run() throws IOException, InvalidPackageException;
+    }
+
+    private static <T> T asStored(Reading<T> reading) throws IOException, InvalidPackageException {
+        StoredInput stored = StoredInput.open();
+        try (stored) {
+            return reading.run();
+        }
     }
 
     private PackageDescription check(Path jar, String tenant) throws IOException, InvalidPackageException {
@@ -275,19 +295,20 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
 
     @Override
     public CompletionStage<PackageManifest> manifest(String digest, Map<String, Map<String, String>> keys) {
-        return retrying(lookUps, () -> rows.has(digest)).thenCompose(inRows ->
-                inRows ? manifestOfRows(digest, keys) : retrying(lookUps, () -> blobs.describe(digest).manifest(keys)));
+        return retrying(lookUps, () -> rows.has(digest)).thenCompose(inRows -> inRows ? describeRows(digest)
+                        : retrying(lookUps, () -> blobs.describe(digest)))
+                .thenCompose(description -> retrying(lookUps, () -> asStored(() -> description.manifest(keys))));
     }
 
-    private CompletionStage<PackageManifest> manifestOfRows(String digest, Map<String, Map<String, String>> keys) {
+    private CompletionStage<PackageDescription> describeRows(String digest) {
         PackageDescription known;
         synchronized (descriptions) {
             known = descriptions.get(digest);
         }
-        return known != null ? retrying(lookUps, () -> known.manifest(keys)) : download(digest, file -> {
-            PackageDescription description = RolePackage.describe(file);
+        return known != null ? CompletableFuture.completedStage(known) : download(digest, file -> {
+            PackageDescription description = asStored(() -> RolePackage.describe(file));
             remember(digest, description);
-            return description.manifest(keys);
+            return description;
         });
     }
 

@@ -20,6 +20,7 @@ import io.lazuli.packing.ListingPool;
 import io.lazuli.packing.Packed;
 import io.lazuli.packing.Packer;
 import io.lazuli.packing.PackingException;
+import io.lazuli.packing.StoredInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -75,7 +76,8 @@ public record PackageRoutes(PackageSource packages, FabricService fabric) {
 
     private static List<String> warnings(Path file, String tenant) {
         ListingPool.Account account = ListingPool.SHARED.open(tenant);
-        try (account) {
+        StoredInput stored = StoredInput.open();
+        try (account; stored) {
             return RoleQuantities.of(RolePackage.describe(file).serviceConf()).warnings();
         } catch (IOException | InvalidPackageException e) {
             throw new CompletionException(e);

@@ -245,6 +245,19 @@ class FabricServiceTest {
     }
 
     @Test
+    void aNewListBeyondTheLimitsIsRefusedAlsoIfItHasNoEffectYet() throws Exception {
+        FormatLevels.of(kit.system()).learn(FormatLevel.UPDATES);
+        Path jar = jar("lists", CONF);
+        get(fabric.deploy("lists", jar, Map.of("counter", 0), Map.of("counter", Map.of("queue", "q"))));
+        UpdateService.Change change = change("long", Map.of("counter.keys.health-check", "off",
+                "counter.keys.health-check.command", "[" + "x,".repeat(3_000) + "]"));
+        String message = assertThrows(ExecutionException.class, () -> get(fabric.updates().set("lists", change))).getMessage();
+        assertTrue(message.contains("more than 2000 values"), message);
+        get(fabric.remove("lists", Disposal.DELETE));
+        awaitGone("lists");
+    }
+
+    @Test
     void aWrongPackageIsRefusedAndNothingIsStored() throws Exception {
         Set<String> before = Set.copyOf(PACKAGES.stored);
         Path text = Files.writeString(directory.resolve("text.jar"), "this is no jar");

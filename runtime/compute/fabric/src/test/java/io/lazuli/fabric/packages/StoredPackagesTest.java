@@ -5,6 +5,8 @@ import static io.lazuli.security.ConfiguredAccounts.DEVELOPMENT_ACCOUNT;
 import static io.lazuli.security.ConfiguredAccounts.DEVELOPMENT_KEY;
 import static io.lazuli.storage.partition.StorageStack.CONFIG;
 import static io.lazuli.storage.partition.StorageStack.HOST;
+import static io.lazuli.testsupport.HostileText.repeat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -25,7 +27,9 @@ import io.lazuli.host.StorageAccess;
 import io.lazuli.host.agent.NodeAgent;
 import io.lazuli.host.link.NodeServices;
 import io.lazuli.host.packages.InvalidPackageException;
+import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.PackageSource.Stored;
+import io.lazuli.host.packages.RoleKeys;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
@@ -201,6 +205,42 @@ class StoredPackagesTest {
         putRow(digest, new byte[] {'e'}, ByteBuffer.allocate(13).put((byte) 1).putLong(Files.size(jar)).putInt(1).array());
         assertEquals(RolePackage.read(jar), await(packages.manifest(digest)));
         assertEquals(-1, Files.mismatch(jar, await(packages.fetch(digest))));
+    }
+
+    @Test
+    void aPackageBeyondTheLimitsLoadsIfItIsStoredOrRestoredButCannotBeUploaded() throws Exception {
+        StoredPackages current = packages(compute, directory, FormatLevel.SHARES);
+        for (String excess : List.of("roles.worker.required-settings += A\n".repeat(300),
+                repeat("roles.worker.settings.K<n>=1\n", 8_000) + "roles.worker.settings = null\nroles.worker.settings {}",
+                "build = " + "x".repeat(100_000) + "\nbuild = " + "${build}".repeat(80))) {
+            Path jar = jar(CONF + "\n" + excess, 0);
+            String digest = FileDigest.of(jar);
+            assertTrue(failureOf(current.store(jar)).getMessage().contains("more than"));
+
+            new PackageBlobs(compute.blobs).write(digest, jar, RolePackage.describe(jar));
+            PackageManifest manifest = await(current.manifest(digest));
+            assertEquals("worker", manifest.roles().getFirst().name());
+            assertEquals(manifest, await(current.manifest(digest, Map.of("worker", Map.of("stop-timeout", "30 s")))));
+            deleteAll();
+
+            assertEquals(digest, await(current.restore(jar)));
+            assertEquals(manifest, await(current.manifest(digest)));
+            deleteAll();
+            assertTrue(failureOf(current.store(jar)).getMessage().contains("more than"));
+        }
+    }
+
+    @Test
+    void aStoredListOfAKeyHasTheLimitsOfAFile() throws IOException {
+        String digest = store(FormatLevel.SHARES, jar(CONF + "\nroles.other { kind = worker, isolation = node }", 0));
+        Map<String, Map<String, String>> keys = Map.of("worker", Map.of("depends-on", "[" + "other,".repeat(3_000) + "]"));
+        assertThrows(InvalidPackageException.class, () -> RoleKeys.checkNew(keys, Map.of()));
+        assertDoesNotThrow(() -> RoleKeys.checkNew(keys, keys));
+        assertEquals(await(packages.manifest(digest, Map.of("worker", Map.of("depends-on", "other")))),
+                await(packages.manifest(digest, keys)));
+        String doubling = "[x]\nk0 = xxxxxxxxxxxxxxxx\n" + repeat("k<n> = ${k<p>}${k<p>}\n", 40);
+        assertTrue(failureOf(packages.manifest(digest, Map.of("worker", Map.of("depends-on", doubling)))).getMessage()
+                .contains("expands to more than"));
     }
 
     @Test

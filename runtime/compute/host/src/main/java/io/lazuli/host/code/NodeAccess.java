@@ -6,6 +6,7 @@ import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.RoleClassLoader;
 import io.lazuli.host.packages.RoleManifest;
 import io.lazuli.host.packages.RolePackage;
+import io.lazuli.packing.StoredInput;
 import io.lazuli.support.entity.EntityClient;
 import io.lazuli.support.json.Json;
 import io.lazuli.support.workflow.WorkflowClient;
@@ -61,7 +62,8 @@ final class NodeAccess {
     /** @throws IllegalArgumentException unless exactly one role of the package has this class */
     String roleOf(Class<?> roleClass) {
         if (roles == null) {
-            try {
+            StoredInput stored = StoredInput.open();
+            try (stored) {
                 roles = RolePackage.describe(spec.jars().jar()).manifest().roles();
             } catch (IOException | InvalidPackageException e) {
                 throw new IllegalStateException("cannot read the roles of this package", e);

@@ -1,5 +1,6 @@
 package io.lazuli.host.packages;
 
+import io.lazuli.packing.StoredInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -64,9 +65,10 @@ public final class InspectingClassLoader extends ClassLoader implements AutoClos
         ClassFile file = find(pathOf(name)).orElseThrow(() -> new ClassNotFoundException(name));
         depth++;
         try (InputStream in = file.jar().getInputStream(file.entry())) {
-            byte[] bytes = in.readNBytes(MAX_CLASS_BYTES + 1);
+            boolean limited = !StoredInput.isOpen();
+            byte[] bytes = limited ? in.readNBytes(MAX_CLASS_BYTES + 1) : in.readAllBytes();
             loadedBytes += bytes.length + BYTES_PER_CLASS;
-            if (bytes.length > MAX_CLASS_BYTES || loadedBytes > MAX_ALL_BYTES || depth > MAX_DEPTH) {
+            if (limited && (bytes.length > MAX_CLASS_BYTES || loadedBytes > MAX_ALL_BYTES || depth > MAX_DEPTH)) {
                 throw new LinkageError("a class can have " + (MAX_CLASS_BYTES >> 20) + " MiB and " + MAX_DEPTH + " levels of"
                         + " supertypes, and the classes of the roles with their supertypes " + (MAX_ALL_BYTES >> 20) + " MiB");
             }

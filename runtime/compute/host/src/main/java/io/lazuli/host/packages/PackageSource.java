@@ -39,7 +39,10 @@ public interface PackageSource extends PackageFetcher {
         return manifest(digest, Map.of());
     }
 
-    /** As {@link #manifest(String)}, with {@linkplain RoleKeys keys} that are set by hand, by role and then by key. */
+    /**
+     * As {@link #manifest(String)}, with {@linkplain RoleKeys keys} that are set by hand, by role and then by key. New ones must
+     * have passed {@link RoleKeys#checkNew}.
+     */
     CompletionStage<PackageManifest> manifest(String digest, Map<String, Map<String, String>> keys);
 
     /** Reads a page without fetching its package. Fails with {@link InvalidPackageException} if it is missing or too large. */

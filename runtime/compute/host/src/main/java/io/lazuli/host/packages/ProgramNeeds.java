@@ -6,6 +6,7 @@ import io.lazuli.host.ProgramSearch.Program;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.ProcfileRules;
 import io.lazuli.packing.ProfileWrapper;
+import io.lazuli.packing.StoredInput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -26,7 +27,8 @@ public final class ProgramNeeds {
 
     public static Needs of(Path jar, List<Program> programs) throws IOException, InvalidPackageException {
         List<Need> needs = new ArrayList<>();
-        try (PackageArchive archive = PackageArchive.open(jar)) {
+        StoredInput stored = StoredInput.open();
+        try (stored; PackageArchive archive = PackageArchive.open(jar)) {
             boolean profile = archive.readFolder().filter(ProfileWrapper::hasScripts).isPresent()
                     && archive.rules() == ProcfileRules.HEROKU;
             for (Program role : programs) {

@@ -10,6 +10,7 @@ import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.kernel.config.Spelling;
 import io.lazuli.packing.ServiceConfText;
+import io.lazuli.packing.StoredInput;
 import io.lazuli.packing.hocon.HoconLimitException;
 import io.lazuli.packing.hocon.HoconLimits;
 import java.util.List;
@@ -82,12 +83,30 @@ public final class RoleKeys {
         return result;
     }
 
+    /**
+     * Refuses new lists beyond their limits, which are wider once a key is stored. That includes a list that has no effect yet.
+     *
+     * @param keys by role, then by key
+     * @param stored the same for the keys that the deployment has already
+     */
+    public static void checkNew(Map<String, Map<String, String>> keys, Map<String, Map<String, String>> stored)
+            throws InvalidPackageException {
+        for (Map.Entry<String, Map<String, String>> role : keys.entrySet()) {
+            for (Map.Entry<String, String> key : role.getValue().entrySet()) {
+                if (!key.getValue().equals(stored.getOrDefault(role.getKey(), Map.of()).get(key.getKey()))) {
+                    value(key.getKey(), key.getValue());
+                }
+            }
+        }
+    }
+
     private static ConfigValue value(String key, String text) throws InvalidPackageException {
         if (!LISTS.contains(key) || !(text.isBlank() || text.strip().startsWith("["))) {
             return ConfigValueFactory.fromAnyRef(text, "--key");
         }
         try {
-            return ServiceConfText.parse("list = " + (text.isBlank() ? "[]" : text), "--key", HoconLimits.VALUE).get("list");
+            HoconLimits limits = StoredInput.isOpen() ? HoconLimits.FILE : HoconLimits.VALUE;
+            return ServiceConfText.parse("list = " + (text.isBlank() ? "[]" : text), "--key", limits).get("list");
         } catch (HoconLimitException e) {
             throw new InvalidPackageException(Code.INVALID_SERVICE_CONF, "'" + key + "' of " + e.getMessage());
         } catch (ConfigException e) {

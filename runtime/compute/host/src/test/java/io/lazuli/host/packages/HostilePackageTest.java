@@ -11,6 +11,7 @@ import com.typesafe.config.ConfigException;
 import io.lazuli.packing.Packed;
 import io.lazuli.packing.Packer;
 import io.lazuli.packing.PackingException;
+import io.lazuli.packing.StoredInput;
 import io.lazuli.testsupport.HostileText;
 import io.lazuli.testsupport.SmallHeap;
 import io.lazuli.testsupport.TestSeed;
@@ -33,6 +34,21 @@ class HostilePackageTest {
     @Test
     void noPackageOrKeyFillsASmallHeapOrTheStack(@TempDir Path directory) throws IOException, InterruptedException {
         SmallHeap.check(Properties.class, 64, TestSeed.get(), directory);
+    }
+
+    @Test
+    void aClassBeyondTheLimitLoadsFromABackup(@TempDir Path directory) throws IOException, InvalidPackageException {
+        RoleJarBuilder builder = new RoleJarBuilder().conf("roles.a { kind = worker, command = [\"/bin/true\"] }").offers("C0");
+        for (int level = 0; level < 70; level++) {
+            builder.source("C" + level, "public class C" + level + (level < 69 ? " extends C" + (level + 1) : "") + " {}");
+        }
+        Path jar = builder.write(directory.resolve("a.jar"));
+        assertTrue(assertThrows(InvalidPackageException.class, () -> RolePackage.read(jar, directory)).getMessage()
+                .contains("64 levels"));
+        StoredInput stored = StoredInput.open();
+        try (stored) {
+            assertEquals(1, RolePackage.read(jar, directory).roles().size());
+        }
     }
 
     /** They run in the small heap. */
