@@ -1,5 +1,6 @@
 package io.lazuli.packing;
 
+import io.lazuli.packing.input.ListingPool;
 import java.io.IOException;
 
 /** Limits all listings of a folder that a build has filled. A {@link Tree} counts only what has been listed. For one thread. */

@@ -15,6 +15,7 @@ import com.typesafe.config.parser.ConfigDocumentFactory;
 import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.packing.hocon.BoundedHocon;
 import io.lazuli.packing.hocon.HoconLimits;
+import io.lazuli.packing.input.StoredInput;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;

@@ -1,6 +1,8 @@
 package io.lazuli.packing;
 
 import io.lazuli.kernel.config.TextEncoding;
+import io.lazuli.packing.input.ListingPool;
+import io.lazuli.packing.input.StoredInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,5 +1,6 @@
 package io.lazuli.packing;
 
+import io.lazuli.packing.input.StoredInput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;

@@ -1,5 +1,6 @@
 package io.lazuli.packing;
 
+import io.lazuli.packing.input.StoredInput;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.lazuli.packing;
 
+import io.lazuli.packing.input.ListingPool;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

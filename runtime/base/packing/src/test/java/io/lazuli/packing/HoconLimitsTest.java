@@ -13,6 +13,7 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.packing.hocon.HoconLimitException;
+import io.lazuli.packing.input.StoredInput;
 import io.lazuli.testsupport.HostileText;
 import io.lazuli.testsupport.LongForm;
 import io.lazuli.testsupport.SmallHeap;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.lazuli.packing.input.ListingPool;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

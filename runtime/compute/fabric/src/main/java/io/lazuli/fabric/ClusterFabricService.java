@@ -48,7 +48,7 @@ import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.NodeId;
-import io.lazuli.packing.ListingPool;
+import io.lazuli.packing.input.ListingPool;
 import io.lazuli.service.identity.LivingDeployments;
 import java.nio.file.Path;
 import java.time.Duration;

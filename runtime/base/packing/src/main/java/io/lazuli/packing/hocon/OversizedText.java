@@ -1,7 +1,7 @@
 package io.lazuli.packing.hocon;
 
 import com.typesafe.config.ConfigObject;
-import io.lazuli.packing.StoredInput;
+import io.lazuli.packing.input.StoredInput;
 import java.lang.ref.SoftReference;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

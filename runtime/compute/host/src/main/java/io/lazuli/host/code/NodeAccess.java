@@ -6,7 +6,7 @@ import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.RoleClassLoader;
 import io.lazuli.host.packages.RoleManifest;
 import io.lazuli.host.packages.RolePackage;
-import io.lazuli.packing.StoredInput;
+import io.lazuli.packing.input.StoredInput;
 import io.lazuli.support.entity.EntityClient;
 import io.lazuli.support.json.Json;
 import io.lazuli.support.workflow.WorkflowClient;

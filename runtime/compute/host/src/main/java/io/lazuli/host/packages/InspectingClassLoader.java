@@ -1,6 +1,6 @@
 package io.lazuli.host.packages;
 
-import io.lazuli.packing.StoredInput;
+import io.lazuli.packing.input.StoredInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -6,7 +6,7 @@ import io.lazuli.host.ProgramSearch.Program;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.ProcfileRules;
 import io.lazuli.packing.ProfileWrapper;
-import io.lazuli.packing.StoredInput;
+import io.lazuli.packing.input.StoredInput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import com.typesafe.config.ConfigException;
 import io.lazuli.packing.Packed;
 import io.lazuli.packing.Packer;
 import io.lazuli.packing.PackingException;
-import io.lazuli.packing.StoredInput;
+import io.lazuli.packing.input.StoredInput;
 import io.lazuli.testsupport.HostileText;
 import io.lazuli.testsupport.SmallHeap;
 import io.lazuli.testsupport.TestSeed;

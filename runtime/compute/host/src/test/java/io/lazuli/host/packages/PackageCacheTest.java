@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.PackageFetcher;
-import io.lazuli.packing.ListingPool;
+import io.lazuli.packing.input.ListingPool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

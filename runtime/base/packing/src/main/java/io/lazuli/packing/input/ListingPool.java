@@ -1,4 +1,4 @@
-package io.lazuli.packing;
+package io.lazuli.packing.input;
 
 import java.time.Duration;
 import java.util.HashSet;
@@ -20,10 +20,10 @@ public final class ListingPool {
     public static final ListingPool SHARED = new ListingPool(Duration.ofMinutes(10));
 
     /** About 5,000 files. The uploads and builds in progress bound how many such lists there are. */
-    static final long SMALL_BYTES = 4L << 20;
+    public static final long SMALL_BYTES = 4L << 20;
     /** About 50,000 files. */
-    static final long MEDIUM_BYTES = 40L << 20;
-    static final int MAX_PERMITS = 3;
+    public static final long MEDIUM_BYTES = 40L << 20;
+    private static final int MAX_PERMITS = 3;
     private static final int BYTES_PER_ITEM = 250;
     private static final ThreadLocal<Account> OF_THREAD = new ThreadLocal<>();
 
@@ -43,7 +43,8 @@ public final class ListingPool {
         }
     }
 
-    ListingPool(Duration maxWait) {
+    /** @param maxWait for a permit */
+    public ListingPool(Duration maxWait) {
         this.maxWait = maxWait;
     }
 
@@ -73,7 +74,7 @@ public final class ListingPool {
     }
 
     /** The same for a file, folder or link whose path and target have so many characters. */
-    static void chargeItem(int chars) {
+    public static void chargeItem(int chars) {
         charge(BYTES_PER_ITEM + (long) Character.BYTES * chars);
     }
 

@@ -1,4 +1,4 @@
-package io.lazuli.packing;
+package io.lazuli.packing.input;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
