@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.api.database.ArchiveApi;
 import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.database.copy.CopyRecord;
 import io.lazuli.database.engine.StoppedCopy;
@@ -126,6 +127,9 @@ class DatabaseBackupTest {
         Path node = cloud.data().resolve(NODE);
         Path shop = copyOf("shop");
         Path twin = copyOf("twin");
+        Await.until("the first base backup has made its checkpoint",
+                () -> cloud.admin().call(ArchiveApi.LIST, new ArchiveApi.Search("")).archives().stream()
+                        .anyMatch(archive -> shop.endsWith(archive.id()) && !archive.ranges().isEmpty()));
         cloud.command("report", "save", "shop", "total", "select sum(number) from guarded");
         String lastWal = sql("shop", "select concat_ws(' ', file_name, file_offset)"
                 + " from pg_walfile_name_offset(pg_current_wal_insert_lsn())");
