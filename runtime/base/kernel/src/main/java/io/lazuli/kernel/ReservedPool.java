@@ -1,5 +1,7 @@
 package io.lazuli.kernel;
 
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -15,6 +17,19 @@ public record ReservedPool(int capacity, Map<String, Integer> usedByProject) {
 
     public ReservedPool {
         usedByProject = Map.copyOf(usedByProject);
+    }
+
+    /**
+     * Counts the units in use.
+     *
+     * @param users the project of each unit
+     * @param sharing the projects that have a share also without a unit
+     */
+    public static ReservedPool of(int capacity, Collection<String> users, Collection<String> sharing) {
+        Map<String, Integer> used = new HashMap<>();
+        sharing.forEach(project -> used.put(project, 0));
+        users.forEach(project -> used.merge(project, 1, Integer::sum));
+        return new ReservedPool(capacity, used);
     }
 
     /** How many more units the project can get now. It is 0 for a project that already has more than it would get today. */

@@ -2,11 +2,8 @@ package io.lazuli.builder.control;
 
 import io.lazuli.api.ApiException;
 import io.lazuli.kernel.ReservedPool;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -44,7 +41,7 @@ final class BuildQueue {
             throw ApiException.busy("the cloud has " + settings.maxUnfinished() + " unfinished builds");
         }
         boolean replaces = others.size() < unfinished.size();
-        if (!replaces && pool(settings.maxUnfinished(), others.stream().map(BuildRecord::project).toList(), sharing)
+        if (!replaces && ReservedPool.of(settings.maxUnfinished(), others.stream().map(BuildRecord::project).toList(), sharing)
                 .availableTo(origin.project()) == 0) {
             throw ApiException.busy("project '" + origin.project() + "' has its share of the cloud's " + settings.maxUnfinished()
                     + " unfinished builds, and the rest is reserved for other projects");
@@ -60,14 +57,6 @@ final class BuildQueue {
     private static List<BuildRecord> surplus(List<BuildRecord> oldestFirst, int kept) {
         return oldestFirst.stream().filter(build -> build.state().isEnd()).limit(Math.max(0, oldestFirst.size() + 1 - kept))
                 .toList();
-    }
-
-    /** @param users the project of each unit in use */
-    static ReservedPool pool(int capacity, Collection<String> users, Set<String> sharing) {
-        Map<String, Integer> used = new HashMap<>();
-        sharing.forEach(project -> used.put(project, 0));
-        users.forEach(project -> used.merge(project, 1, Integer::sum));
-        return new ReservedPool(capacity, used);
     }
 
     /**

@@ -164,7 +164,7 @@ final class BuildRunner extends AbstractBehavior<BuildRunner.Command> {
         if (own.size() >= needs.slots() || unfinished.stream().noneMatch(build -> build.candidates().contains(needs.node()))) {
             return new Polled(unfinished, Optional.empty());
         }
-        ReservedPool slots = BuildQueue.pool(needs.slots(), own.values(), needs.sharing().get());
+        ReservedPool slots = ReservedPool.of(needs.slots(), own.values(), needs.sharing().get());
         boolean takes = BuildQueue.next(needs.node(), slots, unfinished, overdue).isPresent() && needs.machine().acceptsBuilds();
         return new Polled(unfinished, takes ? needs.catalog().take(needs.node(), slots, overdue) : Optional.empty());
     }

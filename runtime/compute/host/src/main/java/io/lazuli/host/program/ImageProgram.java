@@ -55,8 +55,7 @@ final class ImageProgram implements Program {
 
     @Override
     public String run(Supervisor supervisor) throws IOException, InvalidPackageException, InterruptedException {
-        String project = code.grant().network().orElseThrow().spec().tenancy().project();
-        try (UnpackedImage image = code.grant().containers().orElseThrow().open(project, options);
+        try (UnpackedImage image = code.grant().containers().orElseThrow().open(code.grant().project(), options);
                 RunIdentity.Admission admission = code.grant().identity().admit();
                 NetworkNamespace network = code.openNetwork(admission);
                 Container container = new Container(network, code.place().makeWorkDirectory().toAbsolutePath())) {

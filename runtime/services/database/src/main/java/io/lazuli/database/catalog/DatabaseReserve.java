@@ -7,7 +7,6 @@ import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.ReservedPool;
 import io.lazuli.service.projects.Project;
 import io.lazuli.service.projects.Projects;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -39,19 +38,18 @@ record DatabaseReserve(List<String> sharingProjects) {
 
     /** Fails if a database of that name would take the reserve of other projects. The catalog checks the cloud's own limit. */
     void check(Catalog catalog, String project, String name) {
-        Map<String, Integer> used = new HashMap<>();
-        sharingProjects.forEach(one -> used.put(one, 0));
         // Of a project's entries with one name, only one can become live.
-        catalog.entries().stream().filter(entry -> entry.life() != Life.DELETED)
+        List<String> users = catalog.entries().stream().filter(entry -> entry.life() != Life.DELETED)
                 .map(entry -> Map.entry(entry.project(), entry.name())).distinct()
                 .filter(owned -> !owned.equals(Map.entry(project, name)))
-                .forEach(owned -> used.merge(owned.getKey(), 1, Integer::sum));
-        ReservedPool pool = new ReservedPool(Catalog.MAX_DATABASES, used);
+                .map(Map.Entry::getKey).toList();
+        ReservedPool pool = ReservedPool.of(Catalog.MAX_DATABASES, users, sharingProjects);
         boolean cloudHasRoom = catalog.all(Life.LIVE).size() < Catalog.MAX_DATABASES;
         if (cloudHasRoom && pool.availableTo(project) == 0 && pool.reservedAgainst(project) > 0) {
             throw new DatabaseException(DatabaseException.Reason.CONFLICT, "project '" + project + "' has "
-                    + used.getOrDefault(project, 0) + " of the cloud's " + Catalog.MAX_DATABASES + " databases, and the "
-                    + "cloud keeps the rest for its other projects; delete one with 'lazuli database delete'");
+                    + pool.usedByProject().getOrDefault(project, 0) + " of the cloud's " + Catalog.MAX_DATABASES
+                    + " databases, and the cloud keeps the rest for its other projects;"
+                    + " delete one with 'lazuli database delete'");
         }
     }
 }
