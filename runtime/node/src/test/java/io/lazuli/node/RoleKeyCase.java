@@ -74,14 +74,17 @@ record RoleKeyCase(String verb, String role, String beside, String top, String b
         return new Source(text + lock, sample.beside());
     }
 
-    /** The keys that are set by hand, by role: those of the case, and these. */
-    Map<String, Map<String, String>> keys(String... assignments) {
-        Map<String, Map<String, String>> keys = new HashMap<>();
+    /** The keys that are set by hand, by their stored names: those of the case, and these. */
+    Map<String, String> keys(String... assignments) {
+        Map<String, String> keys = new HashMap<>();
         Stream.concat(Stream.of(byHand.split("; ")), Stream.of(assignments)).filter(text -> !text.isEmpty())
-                .map(text -> text.split("=", 2)).forEach(parts -> keys
-                        .computeIfAbsent(parts[0].startsWith("^") ? "*" : ROLE_NAME, role -> new HashMap<>())
-                        .put(expanded(parts[0].replace("^", "")), typed(parts[1])));
+                .map(text -> text.split("=", 2)).forEach(parts -> keys.put(storedName(parts[0]), typed(parts[1])));
         return keys;
+    }
+
+    private static String storedName(String key) {
+        String name = key.replace("^", "");
+        return (key.startsWith("^") ? "*" : ROLE_NAME) + (name.startsWith("@") ? "." + name.substring(1) : ".keys." + name);
     }
 
     /** A value as it arrives from a command line, which has taken its quotes away. */

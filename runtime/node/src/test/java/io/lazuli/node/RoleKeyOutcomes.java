@@ -73,12 +73,11 @@ final class RoleKeyOutcomes {
             case "file" -> values(one, one.values(), true, false);
             case "hand" -> values(one, one.values(), false, true);
             case "order" -> order(one);
-            case "list" -> List.copyOf(one.role().equals("settable") ? product.settableKeys() : product.roleKeys());
+            case "list" -> List.of(one.role().equals("settable") ? String.join(", ", product.settableKeys()) : allKeys);
             default -> throw new IllegalArgumentException("unknown verb " + one.verb());
         };
-        return one.verb().equals("list") ? List.of(String.join(" ", lines))
-                : lines.stream().map(line -> line.replace(FILE, "FILE").replaceAll("(\\w)\\1{63}", "$1{64}")
-                        .replace("\0", "\\0").replace("\n", "\\n").stripTrailing()).toList();
+        return lines.stream().map(line -> line.replace(FILE, "FILE").replaceAll("(\\w)\\1{63}", "$1{64}")
+                .replace("\0", "\\0").replace("\n", "\\n").stripTrailing()).toList();
     }
 
     private List<String> sample(RoleKeyCase sample, List<String> pinned) throws Exception {
@@ -102,7 +101,8 @@ final class RoleKeyOutcomes {
     }
 
     private List<String> key(RoleKeyCase one) throws Exception {
-        List<String> lines = values(one, Stream.concat(one.values().stream(), ODD_VALUES.stream()).distinct().toList(), true, true);
+        List<String> values = Stream.concat(one.values().stream(), ODD_VALUES.stream()).distinct().toList();
+        List<String> lines = values(one, values, true, true);
         String value = one.values().getFirst();
         String misspelled = one.key().replaceFirst("^(.*\\.|\\^|)(\\w)", "$1$2$2");
         lines.add("as " + misspelled + ": " + brief(one, misspelled, value));
@@ -173,8 +173,9 @@ final class RoleKeyOutcomes {
                     : " || " + (parts[1].equals(earlier) && !earlier.equals("by hand alike") ? "by hand as above" : parts[1]);
             earlier = parts[parts.length - 1];
             String line = "= " + String.join(" | ", group.getValue()) + " -> " + parts[0] + hand;
-            lines.addAll(lines.isEmpty() && one.verb().equals("key")
-                    ? List.of(line.replaceAll(" \\| (?=stored|level)| \\|\\| ", "\n    ").split("\n")) : List.of(line));
+            boolean spread = lines.isEmpty() && one.verb().equals("key");
+            lines.addAll(!spread ? List.of(line) : List.of(line.replaceAll(" \\| (?=(stored|level) .* \\|\\| )| \\|\\| ", "\n    ")
+                    .split("\n")));
         }
         return lines;
     }
@@ -270,19 +271,18 @@ final class RoleKeyOutcomes {
     private String uploadLevel(Source source) throws Exception {
         Set<String> gates = new LinkedHashSet<>();
         int level = RoleKeysAdapter.FIRST_LEVEL;
+        int needed = level;
         for (Optional<String> refusal; (refusal = product.uploadRefusal(source, level)).isPresent(); ) {
             Matcher gate = GATE.matcher(refusal.get());
             if (!gate.matches() || Integer.parseInt(gate.group(2)) <= level) {
                 return "at level " + level + ": " + refusal.get();
             }
-            int needed = Integer.parseInt(gate.group(2));
+            needed = Integer.parseInt(gate.group(2));
             gates.add(needed + " (" + gate.group(1) + ")");
             level = level < needed - 1 ? needed - 1 : needed;
-            if (level < needed && product.uploadRefusal(source, level).isEmpty()) {
-                return "taken at " + level + " despite " + gates;
-            }
         }
-        return gates.isEmpty() ? "at any level" : shortened(String.join(", then ", gates));
+        return level != needed ? "at " + level + " despite " + gates
+                : gates.isEmpty() ? "at any level" : shortened(String.join(", then ", gates));
     }
 
     /** The role without the key. If that is refused, it is the sample role alone, or else the first of all. */
@@ -301,7 +301,7 @@ final class RoleKeyOutcomes {
         return run(one.source(samples.get(one.role()), ""), one.keys(key + "=" + value));
     }
 
-    private Run run(Source source, Map<String, Map<String, String>> keys) throws Exception {
+    private Run run(Source source, Map<String, String> keys) throws Exception {
         List<Object> input = List.of(source, keys);
         if (!runs.containsKey(input)) {
             runs.put(input, runOnce(source, keys));
@@ -309,7 +309,7 @@ final class RoleKeyOutcomes {
         return runs.get(input);
     }
 
-    private Run runOnce(Source source, Map<String, Map<String, String>> keys) throws Exception {
+    private Run runOnce(Source source, Map<String, String> keys) throws Exception {
         Deployed deployed;
         try {
             deployed = product.deploy(source, keys);

@@ -31,6 +31,7 @@ import io.lazuli.host.packages.RoleKeys;
 import io.lazuli.host.packages.RoleQuantities;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.wire.WireRegistry;
+import io.lazuli.packing.PackedZip;
 import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.store.RowStore;
 import java.io.IOException;
@@ -83,7 +84,10 @@ final class RoleKeysAdapter implements AutoCloseable {
     /** The package has passed the gates of the format levels, and has reached the storage. */
     private static final class Passed extends RuntimeException {}
 
-    /** @param code what a role runs that names none: {@code class}, {@code jar}, {@code war}, or empty for nothing */
+    /**
+     * @param code what a role runs that names none ({@code class}, {@code jar} or {@code war}), or the rules of a packed
+     *     folder ({@code PLAIN} or {@code HEROKU}), or empty
+     */
     record Source(String serviceConf, String code) {
 
         private PackageDescription description() {
@@ -105,7 +109,8 @@ final class RoleKeysAdapter implements AutoCloseable {
             .parseString("lazuli.fabric.max-instances-per-role = 1000").withFallback(ConfigFactory.defaultReference()));
     private final FabricDurableSerializer journal = new FabricDurableSerializer();
     private final Object wireCodec;
-    private final Path jar;
+    private final Map<Object, String> wireValues = new HashMap<>();
+    private final Map<String, Path> archives = new HashMap<>();
     private final StoredPackages packages;
     private int cloudLevel;
 
@@ -113,30 +118,30 @@ final class RoleKeysAdapter implements AutoCloseable {
         WireRegistry registry = WireRegistry.load(getClass().getClassLoader());
         registry.types().forEach((number, type) -> wireNumbers.put(type, number));
         wireCodec = create(Class.forName(WireRegistry.class.getPackageName() + ".WireCodec"), registry, null);
-        jar = directory.resolve("package.jar");
-        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
-            zip.putNextEntry(new ZipEntry("empty"));
+        archives.put("", archive(directory.resolve("package.jar"), ""));
+        for (Map.Entry<?, ?> mark : ((Map<?, ?>) constant(PackedZip.class, "MARKS")).entrySet()) {
+            archives.put(mark.getKey().toString(), archive(directory.resolve(mark.getKey() + ".zip"), (String) mark.getValue()));
         }
         packages = new StoredPackages(storage(RowStore.class), storage(BlobService.class), directory, () -> cloudLevel);
     }
 
     /** The keys of a role, without those within blocks. */
     Set<String> roleKeys() throws Exception {
-        Field keys = type("ServiceConf").getDeclaredField("ROLE_KEYS");
-        keys.setAccessible(true);
-        return new TreeSet<>(((Collection<?>) keys.get(null)).stream().map(String.class::cast).toList());
+        Collection<?> keys = (Collection<?>) constant(type("ServiceConf"), "ROLE_KEYS");
+        return new TreeSet<>(keys.stream().map(String.class::cast).toList());
     }
 
     List<String> settableKeys() {
         return RoleKeys.SETTABLE;
     }
 
-    /** @param keys set by hand, by role and then by key */
-    Deployed deploy(Source source, Map<String, Map<String, String>> keys) throws Exception {
+    /** @param byHand by their stored names, such as {@code app.keys.timeout} and {@code app.memory} */
+    Deployed deploy(Source source, Map<String, String> byHand) throws Exception {
+        Overrides overrides = new Overrides(byHand, true);
         try {
-            RoleKeys.checkNew(keys, Map.of());
-            PackageManifest manifest = source.description().manifest(keys);
-            Object checked = call(type("DeployablePackage"), "of", DEPLOYMENT, DIGEST, manifest, Overrides.ofKeys(keys), settings);
+            RoleKeys.checkNew(overrides.keys(), Map.of());
+            PackageManifest manifest = source.description().manifest(overrides.keys());
+            Object checked = call(type("DeployablePackage"), "of", DEPLOYMENT, DIGEST, manifest, overrides, settings);
             return new Deployed(manifest, (VersionSpec) call(checked, "spec"),
                     call(checked, "formatLevel") + " (" + call(checked, "feature") + ")");
         } catch (InvalidPackageException e) {
@@ -150,7 +155,7 @@ final class RoleKeysAdapter implements AutoCloseable {
     Optional<String> uploadRefusal(Source source, int level) throws Exception {
         cloudLevel = level;
         try {
-            call(packages, "write", DIGEST, jar, source.description());
+            call(packages, "write", DIGEST, archives.getOrDefault(source.code(), archives.get("")), source.description());
             throw new AssertionError("the package was neither refused nor stored");
         } catch (Passed e) {
             return Optional.empty();
@@ -266,7 +271,10 @@ final class RoleKeysAdapter implements AutoCloseable {
                 return value instanceof Set ? "set" + new TreeSet<>(parts) : parts.toString();
             }
             default -> {
-                return toWire(value);
+                if (!wireValues.containsKey(value)) {
+                    wireValues.put(value, toWire(value));
+                }
+                return wireValues.get(value);
             }
         }
     }
@@ -289,8 +297,22 @@ final class RoleKeysAdapter implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
+    public void close() {
         packages.close();
+    }
+
+    private static Path archive(Path file, String comment) throws IOException {
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            zip.setComment(comment);
+            zip.putNextEntry(new ZipEntry("empty"));
+        }
+        return file;
+    }
+
+    private static Object constant(Class<?> type, String name) throws ReflectiveOperationException {
+        Field field = type.getDeclaredField(name);
+        field.setAccessible(true);
+        return field.get(null);
     }
 
     private static Version version(Deployed deployed) {
