@@ -35,6 +35,7 @@
     <module>runtime/compute/servlet</module>
     <module>runtime/compute/servlet-javax</module>
     <module>runtime/compute/servlet-jakarta</module>
+    <module>runtime/compute/spec</module>
     <module>runtime/compute/host</module>
     <module>runtime/compute/gateway</module>
     <module>runtime/compute/network</module>
@@ -165,6 +166,7 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-workflow</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-webdav</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sync</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-spec</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-host</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-meter</artifactId><version>${project.version}</version></dependency>

@@ -13,7 +13,7 @@
 
   <dependencies>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-kernel</artifactId></dependency>
-    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-host</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-spec</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-service</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>

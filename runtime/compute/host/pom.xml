@@ -16,6 +16,7 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-security</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-client</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-packing</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-spec</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-role-api</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-role-support</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-typed_${scala.binary.version}</artifactId></dependency>

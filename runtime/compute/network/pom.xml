@@ -12,6 +12,7 @@
   <description>Gives each sandbox a network of its own, and decides what it reaches.</description>
 
   <dependencies>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-host</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-gateway</artifactId></dependency>
     <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId><scope>test</scope></dependency>

@@ -43,6 +43,7 @@ class ArchitectureTest {
     private static final String NET = "io.lazuli.net..";
     private static final String TEST_KIT = "io.lazuli.testkit..";
     private static final String SAMPLES = "io.lazuli.samples..";
+    private static final String SPEC = "io.lazuli.spec..";
     private static final String SERVICE = "io.lazuli.service..";
     private static final String STORAGE_SERVICE = "io.lazuli.storage.service..";
     private static final String WORKFLOW_SERVICE = "io.lazuli.storage.workflow.service..";
@@ -157,7 +158,7 @@ class ArchitectureTest {
     @Test
     void vaultIdentitiesAndAuditLogAreReachedOnlyByWhatServicesShare() {
         check(importsOnlyTheBase("io.lazuli.audit.."));
-        check(importsOnlyTheBase("io.lazuli.vault..", "io.lazuli.fabric..", "io.lazuli.host.."));
+        check(importsOnlyTheBase("io.lazuli.vault..", "io.lazuli.fabric..", SPEC));
         check(importsOnlyTheBase("io.lazuli.identity..", "io.lazuli.security.."));
         for (String service : List.of("io.lazuli.vault..", "io.lazuli.audit..", "io.lazuli.identity..")) {
             check(noClasses().that(not(resideInAnyPackage(service, NODE)))
@@ -252,10 +253,22 @@ class ArchitectureTest {
     @Test
     void hostsGatewaysAndTheFabricsDecisionsKnowNoStorage() {
         check(noClasses()
-                .that(resideInAnyPackage("io.lazuli.host..", "io.lazuli.gateway..", "io.lazuli.fabric..").and(not(resideInAnyPackage(
+                .that(resideInAnyPackage(SPEC, "io.lazuli.host..", "io.lazuli.gateway..", "io.lazuli.fabric..").and(not(resideInAnyPackage(
                         "io.lazuli.fabric.service..", "io.lazuli.fabric.state..", "io.lazuli.fabric.packages..",
                         "io.lazuli.fabric.backup.."))))
                 .should().dependOnClassesThat(resideInAPackage(STORAGE).and(not(resideInAPackage(CLIENT)))));
+    }
+
+    /** A role host has its jar, but neither the store nor Vert.x. */
+    @Test
+    void theDescriptionOfARoleKnowsNothingThatRunsIt() {
+        check(importsOnlyOurs(SPEC, NET, "io.lazuli.kernel..", "io.lazuli.packing..", "io.lazuli.role..", "io.lazuli.support.."));
+    }
+
+    @Test
+    void gatewaysKnowHostsOnlyByTheirMessages() {
+        check(noClasses().that().resideInAPackage("io.lazuli.gateway..")
+                .should().dependOnClassesThat().resideInAPackage("io.lazuli.host.."));
     }
 
     @Test
@@ -266,7 +279,7 @@ class ArchitectureTest {
     @Test
     void runningRolesSurviveADeadController() {
         check(noClasses()
-                .that().resideInAnyPackage("io.lazuli.host..", "io.lazuli.gateway..")
+                .that().resideInAnyPackage(SPEC, "io.lazuli.host..", "io.lazuli.gateway..")
                 .should().dependOnClassesThat().resideInAPackage("io.lazuli.fabric..").allowEmptyShould(true));
     }
 
@@ -298,7 +311,7 @@ class ArchitectureTest {
 
     @Test
     void rolesAndTheirHostsLoadNoProtocolBuffers() {
-        check(noClasses().that().resideInAnyPackage("io.lazuli.role..", "io.lazuli.support..", "io.lazuli.host..", TEST_KIT)
+        check(noClasses().that().resideInAnyPackage("io.lazuli.role..", "io.lazuli.support..", SPEC, "io.lazuli.host..", TEST_KIT)
                 .should().dependOnClassesThat().resideInAnyPackage("com.google.protobuf..", "io.grpc.."));
     }
 

@@ -10,12 +10,12 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.lazuli.fabric.account.AccountKey;
-import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.wire.KryoWireSerializer;
 import io.lazuli.kernel.wire.WireException;
 import io.lazuli.kernel.wire.WireMessage;
 import io.lazuli.kernel.wire.WireRegistry;
+import io.lazuli.spec.agent.NodeAgentProtocol;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.testsupport.TestSeed;
@@ -127,12 +127,12 @@ class WireRoundTripTest {
     void numbersOfModulesKeepToTheirRanges() {
         String withoutCatalog = "io\\.lazuli\\.(role|support|admin)\\..*";
         Map<Integer, String> ranges = new HashMap<>(Map.of(
-                10, "io.lazuli.kernel.", 11, "io.lazuli.storage.", 12, "io.lazuli.storage.", 13, "io.lazuli.host.", 14, "io.lazuli.fabric.",
+                10, "io.lazuli.kernel.", 11, "io.lazuli.storage.", 12, "io.lazuli.storage.", 13, "io.lazuli.spec.", 14, "io.lazuli.(fabric.|spec.role.RoleSpec)",
                 15, "io.lazuli.(cluster|entity|monitor).", 16, "io.lazuli.storage.", 17, "io.lazuli.gateway.", 19, "io.lazuli.fabric.",
                 20, "io.lazuli.storage.workflow."));
-        ranges.putAll(Map.of(21, "io.lazuli.host.", 22, "io.lazuli.fabric.", 23, "io.lazuli.(database|api.backup|api.database).",
+        ranges.putAll(Map.of(21, "io.lazuli.spec.", 22, "io.lazuli.fabric.", 23, "io.lazuli.(database|api.backup|api.database).",
                 24, "io.lazuli.database.", 25, "io.lazuli.builder.", 26, "io.lazuli.(shell|host.session).",
-                27, "io.lazuli.host.", 28, "io.lazuli.fabric.", 29, "io.lazuli.volume."));
+                27, "io.lazuli.spec.", 28, "io.lazuli.fabric.", 29, "io.lazuli.volume."));
         WireRegistry.load(WireRoundTripTest.class.getClassLoader()).types().headMap(TestWireCatalog.FIRST_NUMBER).forEach((number, type) ->
                 assertTrue(type.getName().matches(ranges.get(number / 100) + ".*") || type.getName().matches(withoutCatalog),
                         number + " " + type.getName()));

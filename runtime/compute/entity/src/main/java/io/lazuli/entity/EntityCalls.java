@@ -1,10 +1,10 @@
 package io.lazuli.entity;
 
-import io.lazuli.host.CallableRole;
-import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.Clock;
 import io.lazuli.role.EntityException;
 import io.lazuli.role.EntityException.Reason;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.web.CallableRole;
 import io.lazuli.support.entity.Call;
 import io.lazuli.support.entity.EntityLimits;
 import io.lazuli.support.link.EntityRequest;

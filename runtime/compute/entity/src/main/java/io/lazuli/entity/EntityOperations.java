@@ -2,7 +2,7 @@ package io.lazuli.entity;
 
 import io.lazuli.api.Call;
 import io.lazuli.fabric.state.StoredKey;
-import io.lazuli.host.CallableRole;
+import io.lazuli.spec.web.CallableRole;
 import io.lazuli.support.link.Reply;
 import java.util.Comparator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.lazuli.entity;
 
 import io.lazuli.entity.EntityOperations.LiveKey;
-import io.lazuli.host.EntityOptions;
 import io.lazuli.kernel.Clock;
 import io.lazuli.role.EntityException.Reason;
+import io.lazuli.spec.role.EntityOptions;
 import io.lazuli.support.entity.Call;
 import io.lazuli.support.entity.KeyProxy;
 import io.lazuli.support.link.CopyRequest;

@@ -1,7 +1,7 @@
 package io.lazuli.entity;
 
-import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.wire.WireMessage;
+import io.lazuli.spec.role.RoleKind;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

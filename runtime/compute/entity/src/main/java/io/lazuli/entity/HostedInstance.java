@@ -1,6 +1,6 @@
 package io.lazuli.entity;
 
-import io.lazuli.host.InstanceSpec;
+import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.support.link.CopyRequest;
 import io.lazuli.support.link.Endpoint;
 import io.lazuli.support.link.Reply;

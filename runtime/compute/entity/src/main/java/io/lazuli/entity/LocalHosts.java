@@ -1,7 +1,7 @@
 package io.lazuli.entity;
 
-import io.lazuli.host.CallableRole;
-import io.lazuli.host.InstanceSpec;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.web.CallableRole;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

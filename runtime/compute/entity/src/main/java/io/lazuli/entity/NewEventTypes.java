@@ -1,9 +1,9 @@
 package io.lazuli.entity;
 
 import io.lazuli.fabric.api.UpdateService;
-import io.lazuli.host.CallableRole;
-import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.link.NodeServices;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.web.CallableRole;
 import io.lazuli.support.link.RequestException;
 import java.util.HashMap;
 import java.util.Map;

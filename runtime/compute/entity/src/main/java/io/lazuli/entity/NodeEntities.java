@@ -2,11 +2,11 @@ package io.lazuli.entity;
 
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.state.RoleState;
-import io.lazuli.host.EntityShortcut;
 import io.lazuli.host.link.NodeServices;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.spec.web.EntityShortcut;
 
 /** Entities and actor roles. What they store is the fabric's, which backs it up and deletes it with its deployment. */
 public final class NodeEntities implements Service {

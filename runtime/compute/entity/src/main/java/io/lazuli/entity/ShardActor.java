@@ -1,12 +1,12 @@
 package io.lazuli.entity;
 
-import io.lazuli.host.CallableRole;
-import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.Bounceable;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.wire.WireMessage;
 import io.lazuli.role.EntityException.Reason;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.web.CallableRole;
 import io.lazuli.support.entity.Call;
 import io.lazuli.support.link.Reply;
 import io.lazuli.support.link.RequestException;

@@ -1,7 +1,7 @@
 package io.lazuli.entity;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.RoleKind;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.RoleKind;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package io.lazuli.entity;
 
-import io.lazuli.host.RoleKind;
+import io.lazuli.spec.role.RoleKind;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

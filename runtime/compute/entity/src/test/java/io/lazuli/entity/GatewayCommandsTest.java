@@ -2,7 +2,7 @@ package io.lazuli.entity;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package io.lazuli.entity;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.RoleKind;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.RoleKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

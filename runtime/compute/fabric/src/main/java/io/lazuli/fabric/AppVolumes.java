@@ -1,12 +1,12 @@
 package io.lazuli.fabric;
 
 import io.lazuli.fabric.api.Overrides;
-import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.volume.Volume;
-import io.lazuli.host.VolumeMount;
-import io.lazuli.host.packages.PackageManifest;
-import io.lazuli.host.packages.VolumeConf;
 import io.lazuli.packing.ApplicationLayer;
+import io.lazuli.spec.conf.PackageManifest;
+import io.lazuli.spec.conf.VolumeConf;
+import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

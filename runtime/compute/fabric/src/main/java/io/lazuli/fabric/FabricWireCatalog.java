@@ -38,12 +38,12 @@ import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.EndedNode;
 import io.lazuli.fabric.deployment.FirstStart;
 import io.lazuli.fabric.deployment.Footprint;
-import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.Update;
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.fabric.deployment.Versions;
 import io.lazuli.kernel.wire.WireCatalog;
+import io.lazuli.spec.role.RoleSpec;
 
 /** The fabric's messages: 1400–1499, and some of 2200–2299 and 2800–2899. A number never changes its meaning. */
 public final class FabricWireCatalog implements WireCatalog {

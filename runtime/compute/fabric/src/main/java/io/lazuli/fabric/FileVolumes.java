@@ -3,11 +3,11 @@ package io.lazuli.fabric;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.Overrides;
-import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.volume.Volume;
-import io.lazuli.host.VolumeMount;
-import io.lazuli.host.packages.ProgramCommand;
-import io.lazuli.host.site.PathKind;
+import io.lazuli.spec.conf.ProgramCommand;
+import io.lazuli.spec.packages.PathKind;
+import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.VolumeMount;
 import java.util.List;
 import java.util.regex.Pattern;
 

@@ -3,17 +3,16 @@ package io.lazuli.fabric;
 import com.typesafe.config.ConfigUtil;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
-import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.VersionSpec;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.RoleOptions;
-import io.lazuli.host.WebRoleInfo;
-import io.lazuli.host.packages.RoleManifest;
 import io.lazuli.kernel.config.Secrets;
 import io.lazuli.packing.ConfText;
 import io.lazuli.packing.RoleFinder;
 import io.lazuli.packing.ShellLine;
 import io.lazuli.packing.image.ImageLock;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleManifest;
+import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.role.RoleSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,12 +38,12 @@ final class HiddenSiteCheck {
         return hasWebRole(current.roles()) && !hasWebRole(next)
                 && current.roles().stream().allMatch(HiddenSiteCheck::isProcfileLine)
                 && !next.stream().allMatch(HiddenSiteCheck::isProcfileLine)
-                && current.overrides().counts().getOrDefault(WebRoleInfo.MAIN_ROLE, 1) > 0;
+                && current.overrides().counts().getOrDefault(RoleSpec.MAIN_ROLE, 1) > 0;
     }
 
     /**
      * @param packaged the roles of the current package, without overrides
-     * @param currentFiles what {@link io.lazuli.host.packages.PackageSource#roleFiles} gives for it
+     * @param currentFiles what {@link io.lazuli.spec.packages.PackageSource#roleFiles} gives for it
      * @throws FabricException with both remedies
      */
     static void check(String deployment, List<RoleManifest> packaged, Set<String> currentFiles, List<RoleSpec> next,
@@ -66,7 +65,7 @@ final class HiddenSiteCheck {
         }
         throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the new service.conf replaces the "
                 + String.join(" or ", hidden) + " and has no web role, so the site of '" + deployment + "' would go down. "
-                + "To remove the site on purpose, run 'lazuli scale " + deployment + " " + WebRoleInfo.MAIN_ROLE + "=0' first. "
+                + "To remove the site on purpose, run 'lazuli scale " + deployment + " " + RoleSpec.MAIN_ROLE + "=0' first. "
                 + "To keep it, add this to service.conf:\n  " + String.join("\n  ", lines) + "\nThen deploy again.");
     }
 
@@ -77,7 +76,7 @@ final class HiddenSiteCheck {
     /** The start script of a {@code package.json} looks like the line {@code web}. */
     private static boolean isProcfileLine(RoleSpec role) {
         return ShellLine.of(role.options().command()).isPresent() && role.kind() == switch (role.name()) {
-            case WebRoleInfo.MAIN_ROLE -> RoleKind.WEB;
+            case RoleSpec.MAIN_ROLE -> RoleKind.WEB;
             case RELEASE -> RoleKind.JOB;
             default -> RoleKind.WORKER;
         };

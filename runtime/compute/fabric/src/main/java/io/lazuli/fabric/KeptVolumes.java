@@ -1,12 +1,12 @@
 package io.lazuli.fabric;
 
 import io.lazuli.fabric.api.Overrides;
-import io.lazuli.fabric.deployment.RoleSpec;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.VolumeMount;
-import io.lazuli.host.packages.PackageLimits;
-import io.lazuli.host.packages.VolumeConf;
 import io.lazuli.kernel.config.Sizes;
+import io.lazuli.spec.conf.PackageLimits;
+import io.lazuli.spec.conf.VolumeConf;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

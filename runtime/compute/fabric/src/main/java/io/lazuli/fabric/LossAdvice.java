@@ -1,12 +1,12 @@
 package io.lazuli.fabric;
 
 import io.lazuli.api.fabric.ConfigApi;
-import io.lazuli.fabric.deployment.RoleSpec;
-import io.lazuli.host.Isolation;
-import io.lazuli.host.VolumeMount;
-import io.lazuli.host.unsaved.UnsavedPath;
-import io.lazuli.host.unsaved.UnsavedSearch;
 import io.lazuli.kernel.config.ShellQuoting;
+import io.lazuli.spec.agent.UnsavedPath;
+import io.lazuli.spec.agent.UnsavedSearch;
+import io.lazuli.spec.role.Isolation;
+import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.VolumeMount;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

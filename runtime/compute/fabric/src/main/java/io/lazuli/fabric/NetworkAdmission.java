@@ -3,13 +3,13 @@ package io.lazuli.fabric;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.deployment.DeploymentState;
-import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.fabric.project.PublicPortRules;
-import io.lazuli.host.NetworkOptions;
-import io.lazuli.host.PublicPort;
-import io.lazuli.host.Tenancy;
-import io.lazuli.host.packages.NetworkConf;
+import io.lazuli.spec.conf.NetworkConf;
+import io.lazuli.spec.instance.Tenancy;
+import io.lazuli.spec.role.NetworkOptions;
+import io.lazuli.spec.role.PublicPort;
+import io.lazuli.spec.role.RoleSpec;
 import java.util.List;
 import java.util.Set;
 

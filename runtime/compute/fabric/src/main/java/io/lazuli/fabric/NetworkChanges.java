@@ -1,8 +1,8 @@
 package io.lazuli.fabric;
 
-import io.lazuli.fabric.deployment.RoleSpec;
-import io.lazuli.host.NetworkOptions;
 import io.lazuli.kernel.AddressRange;
+import io.lazuli.spec.role.NetworkOptions;
+import io.lazuli.spec.role.RoleSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

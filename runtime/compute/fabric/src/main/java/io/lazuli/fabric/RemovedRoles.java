@@ -1,10 +1,10 @@
 package io.lazuli.fabric;
 
 import io.lazuli.fabric.api.Overrides;
-import io.lazuli.fabric.deployment.RoleSpec;
-import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.config.Secrets;
 import io.lazuli.kernel.config.ShellQuoting;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

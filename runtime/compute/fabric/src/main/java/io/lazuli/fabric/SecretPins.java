@@ -11,7 +11,7 @@ import io.lazuli.fabric.deployment.BuildLedger;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.Update;
 import io.lazuli.fabric.deployment.Version;
-import io.lazuli.host.SecretRef;
+import io.lazuli.spec.role.SecretRef;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.lazuli.fabric;
 
 import io.lazuli.fabric.api.Overrides;
-import io.lazuli.fabric.deployment.RoleSpec;
-import io.lazuli.host.SignInRule;
-import io.lazuli.host.packages.IdentityConf;
+import io.lazuli.spec.conf.IdentityConf;
+import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.SignInRule;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.lazuli.fabric;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
-import io.lazuli.fabric.deployment.RoleSpec;
-import io.lazuli.host.NetworkOptions;
-import io.lazuli.host.PublicPort;
-import io.lazuli.host.Route;
-import io.lazuli.host.WebRoleInfo;
-import io.lazuli.host.packages.NetworkConf;
+import io.lazuli.spec.conf.NetworkConf;
+import io.lazuli.spec.role.NetworkOptions;
+import io.lazuli.spec.role.PublicPort;
+import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -45,7 +45,7 @@ final class TlsHosts {
     /** Routes come before default names. Among both, those of the role itself come first, and then those of the main role. */
     private static List<String> hosts(String role, List<WebRoleInfo> webRoles, String cloudDomain) {
         List<WebRoleInfo> ordered = webRoles.stream().sorted(Comparator.comparing((WebRoleInfo web) -> !web.role().equals(role))
-                .thenComparing(web -> !web.role().equals(WebRoleInfo.MAIN_ROLE))).toList();
+                .thenComparing(web -> !web.role().equals(RoleSpec.MAIN_ROLE))).toList();
         return Stream.concat(ordered.stream().map(WebRoleInfo::routes), ordered.stream().map(web -> web.allRoutes(cloudDomain)))
                 .flatMap(List::stream).filter(route -> !route.isWildcard())
                 .map(Route::host).filter(host -> !host.isEmpty()).distinct().toList();

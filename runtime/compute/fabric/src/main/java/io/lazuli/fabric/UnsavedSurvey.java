@@ -1,11 +1,11 @@
 package io.lazuli.fabric;
 
 import io.lazuli.api.fabric.ConfigApi;
-import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.host.unsaved.UnsavedFiles;
-import io.lazuli.host.unsaved.UnsavedSearch;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.spec.agent.UnsavedSearch;
+import io.lazuli.spec.role.RoleSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;

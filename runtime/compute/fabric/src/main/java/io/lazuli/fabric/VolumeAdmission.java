@@ -2,11 +2,11 @@ package io.lazuli.fabric;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
-import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.volume.Volume;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.VolumeMount;
 import io.lazuli.kernel.config.Sizes;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.VolumeMount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

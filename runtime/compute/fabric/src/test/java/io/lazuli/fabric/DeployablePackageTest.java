@@ -3,12 +3,12 @@ package io.lazuli.fabric;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.fabric.api.Overrides;
-import io.lazuli.fabric.deployment.RoleSpec;
-import io.lazuli.host.Isolation;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.RoleOptions;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.role.delivery.QueueOptions;
+import io.lazuli.spec.role.Isolation;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.role.RoleSpec;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.lazuli.api.fabric.ConfigApi;
-import io.lazuli.fabric.deployment.RoleSpec;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.Isolation;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.unsaved.UnsavedPath;
-import io.lazuli.host.unsaved.UnsavedSearch;
+import io.lazuli.spec.agent.UnsavedPath;
+import io.lazuli.spec.agent.UnsavedSearch;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.Isolation;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

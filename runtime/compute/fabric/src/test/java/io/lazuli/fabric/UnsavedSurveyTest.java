@@ -2,11 +2,11 @@ package io.lazuli.fabric;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.unsaved.UnsavedSearch;
-import io.lazuli.host.unsaved.UnsavedSearch.Finding;
-import io.lazuli.host.unsaved.UnsavedSearch.Request;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.spec.agent.UnsavedSearch;
+import io.lazuli.spec.agent.UnsavedSearch.Finding;
+import io.lazuli.spec.agent.UnsavedSearch.Request;
+import io.lazuli.spec.instance.InstanceKey;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

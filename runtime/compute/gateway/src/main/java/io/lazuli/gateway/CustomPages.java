@@ -1,11 +1,11 @@
 package io.lazuli.gateway;
 
 import io.lazuli.gateway.http.Page;
-import io.lazuli.host.PageContent;
-import io.lazuli.host.PageFile;
-import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.spec.packages.PageContent;
+import io.lazuli.spec.role.PageFile;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.lazuli.gateway;
 
-import io.lazuli.host.RequestLimits;
+import io.lazuli.spec.role.RequestLimits;
 import java.util.concurrent.TimeUnit;
 
 /** The limits of one request: those of its role within the node's maxima, or else those of the node. */

@@ -1,7 +1,7 @@
 package io.lazuli.gateway;
 
 import io.lazuli.gateway.http.RequestHead;
-import io.lazuli.host.WebInstance;
+import io.lazuli.spec.web.WebInstance;
 
 /** Decides when a client that has sent {@code Expect: 100-continue} is asked for its body. That happens once at most. */
 final class Expectation {

@@ -2,13 +2,13 @@ package io.lazuli.gateway;
 
 import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.gateway.tcp.TunnelEnd;
-import io.lazuli.host.Exposure;
-import io.lazuli.host.NetworkOptions;
 import io.lazuli.kernel.Failures;
 import io.lazuli.net.listen.ChannelListener;
 import io.lazuli.net.listen.LoopbackPort;
 import io.lazuli.service.network.PortRange;
 import io.lazuli.service.network.PortTunnels;
+import io.lazuli.spec.role.NetworkOptions;
+import io.lazuli.spec.web.Exposure;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;

@@ -1,7 +1,7 @@
 package io.lazuli.gateway;
 
 import io.lazuli.gateway.routing.RoleDemand;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

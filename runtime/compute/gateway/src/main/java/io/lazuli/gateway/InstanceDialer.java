@@ -1,6 +1,5 @@
 package io.lazuli.gateway;
 
-import io.lazuli.host.WebInstance;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.net.listen.LoopbackPort;
 import io.lazuli.net.relay.LinkPool;
@@ -9,6 +8,7 @@ import io.lazuli.net.relay.RelayCall;
 import io.lazuli.net.relay.SandboxConnector;
 import io.lazuli.net.relay.StreamEnd;
 import io.lazuli.net.tls.NodeTls;
+import io.lazuli.spec.web.WebInstance;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;

@@ -3,7 +3,7 @@ package io.lazuli.gateway;
 import io.lazuli.gateway.routing.Access;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.gateway.routing.ServedRole;
-import io.lazuli.host.Route;
+import io.lazuli.spec.role.Route;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -1,8 +1,8 @@
 package io.lazuli.gateway;
 
-import io.lazuli.host.Exposure;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.RoleKind;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.web.Exposure;
 import io.netty.channel.Channel;
 import java.net.InetAddress;
 import java.util.Optional;

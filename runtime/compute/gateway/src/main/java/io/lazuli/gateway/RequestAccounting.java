@@ -3,7 +3,7 @@ package io.lazuli.gateway;
 import io.lazuli.gateway.http.RequestHead;
 import io.lazuli.gateway.routing.RoleDemand;
 import io.lazuli.gateway.visits.VisitCounters;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.web.WebRoleInfo;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.concurrent.TimeUnit;
 

@@ -8,7 +8,7 @@ import io.lazuli.gateway.routing.Attempts;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.gateway.routing.Upstream;
-import io.lazuli.host.WebInstance;
+import io.lazuli.spec.web.WebInstance;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;

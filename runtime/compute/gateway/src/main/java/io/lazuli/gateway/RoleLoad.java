@@ -1,6 +1,6 @@
 package io.lazuli.gateway;
 
-import io.lazuli.host.GatewayDemand;
+import io.lazuli.spec.web.GatewayDemand;
 import java.util.Map;
 
 /**

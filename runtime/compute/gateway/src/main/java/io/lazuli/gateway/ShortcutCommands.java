@@ -1,8 +1,8 @@
 package io.lazuli.gateway;
 
 import io.lazuli.gateway.http.RequestHead;
-import io.lazuli.host.EntityShortcut;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.web.EntityShortcut;
+import io.lazuli.spec.web.WebRoleInfo;
 import io.lazuli.support.entity.HttpCommands;
 import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.DefaultHttpResponse;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.InstanceState;
+import io.lazuli.spec.instance.InstanceState;
 import java.io.IOException;
 
 @AlsoHttp2Instances

@@ -3,10 +3,10 @@ package io.lazuli.gateway;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lazuli.host.InstanceState;
 import io.lazuli.net.certificate.CaDirectory;
 import io.lazuli.net.certificate.KeyStores;
 import io.lazuli.net.tls.TlsMode;
+import io.lazuli.spec.instance.InstanceState;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.TestSeed;
 import java.net.URI;

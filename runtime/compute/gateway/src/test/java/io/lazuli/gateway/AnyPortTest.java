@@ -4,13 +4,13 @@ import static io.lazuli.gateway.PrivatePortTest.joined;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.Exposure;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.NetworkOptions;
-import io.lazuli.host.WebInstance;
 import io.lazuli.net.listen.SandboxClients;
 import io.lazuli.net.relay.SandboxConnector;
 import io.lazuli.service.network.PortTunnels;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.role.NetworkOptions;
+import io.lazuli.spec.web.Exposure;
+import io.lazuli.spec.web.WebInstance;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.Route;
-import io.lazuli.host.SignInRule;
-import io.lazuli.host.WebRoleInfo;
 import io.lazuli.security.identity.BrowserSignIn;
 import io.lazuli.security.identity.IdentityException;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.role.SignInRule;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

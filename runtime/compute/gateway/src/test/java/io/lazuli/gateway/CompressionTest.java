@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.gateway.policy.GzipEncoder;
-import io.lazuli.host.GatewayPolicy;
-import io.lazuli.host.RequestLimits;
+import io.lazuli.spec.role.GatewayPolicy;
+import io.lazuli.spec.role.RequestLimits;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.lazuli.gateway.http.Page;
-import io.lazuli.host.Exposure;
-import io.lazuli.host.GatewayPolicy;
-import io.lazuli.host.NetworkOptions;
-import io.lazuli.host.PageContent;
-import io.lazuli.host.RequestLimits;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.packages.PageContent;
+import io.lazuli.spec.role.GatewayPolicy;
+import io.lazuli.spec.role.NetworkOptions;
+import io.lazuli.spec.role.RequestLimits;
+import io.lazuli.spec.web.Exposure;
+import io.lazuli.spec.web.WebRoleInfo;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

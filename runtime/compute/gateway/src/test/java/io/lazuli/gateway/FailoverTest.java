@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.lazuli.gateway.routing.Attempts;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.RoleNetwork;
-import io.lazuli.host.WebInstance;
 import io.lazuli.kernel.Clock;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.instance.RoleNetwork;
+import io.lazuli.spec.web.WebInstance;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

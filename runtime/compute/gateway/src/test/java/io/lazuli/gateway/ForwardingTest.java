@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.Route;
-import io.lazuli.host.WebInstance;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.WebInstance;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.gateway.FrameWire.Frame;
-import io.lazuli.host.HttpProtocol;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.WebInstance;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.role.HttpProtocol;
+import io.lazuli.spec.web.WebInstance;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;

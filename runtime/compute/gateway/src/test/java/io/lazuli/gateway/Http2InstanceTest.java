@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.gateway.FrameWire.Frame;
 import io.lazuli.gateway.routing.Attempts;
-import io.lazuli.host.HttpProtocol;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.WebInstance;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.role.HttpProtocol;
+import io.lazuli.spec.web.WebInstance;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2FrameTypes;

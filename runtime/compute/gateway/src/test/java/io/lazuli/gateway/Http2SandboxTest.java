@@ -3,13 +3,13 @@ package io.lazuli.gateway;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.typesafe.config.ConfigFactory;
-import io.lazuli.host.HttpProtocol;
-import io.lazuli.host.RelayAccess;
-import io.lazuli.host.WebInstance;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.net.relay.PortRelay;
 import io.lazuli.net.tls.TlsMode;
 import io.lazuli.net.tls.TlsSettings;
+import io.lazuli.spec.role.HttpProtocol;
+import io.lazuli.spec.web.RelayAccess;
+import io.lazuli.spec.web.WebInstance;
 import io.lazuli.testsupport.Area;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;

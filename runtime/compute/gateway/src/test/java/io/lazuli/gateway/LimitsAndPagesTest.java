@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.gateway.http.RequestDecoder;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.Route;
-import io.lazuli.host.WebInstance;
-import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.SettingsException;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.WebInstance;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

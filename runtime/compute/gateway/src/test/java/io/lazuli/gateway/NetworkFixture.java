@@ -2,13 +2,13 @@ package io.lazuli.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.lazuli.host.Exposure;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.NetworkOptions;
-import io.lazuli.host.PublicPort;
-import io.lazuli.host.SignInRule;
-import io.lazuli.host.WebInstance;
 import io.lazuli.net.listen.SandboxClients;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.role.NetworkOptions;
+import io.lazuli.spec.role.PublicPort;
+import io.lazuli.spec.role.SignInRule;
+import io.lazuli.spec.web.Exposure;
+import io.lazuli.spec.web.WebInstance;
 import io.netty.channel.Channel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.unix.Socket;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.typesafe.config.ConfigFactory;
-import io.lazuli.host.Exposure;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.RelayAccess;
-import io.lazuli.host.WebInstance;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.net.relay.PortRelay;
 import io.lazuli.net.tls.TlsSettings;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.web.Exposure;
+import io.lazuli.spec.web.RelayAccess;
+import io.lazuli.spec.web.WebInstance;
 import io.lazuli.testsupport.Area;
 import io.vertx.core.Vertx;
 import java.io.IOException;

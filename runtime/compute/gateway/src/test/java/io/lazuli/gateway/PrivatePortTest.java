@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.lazuli.gateway.tcp.DialQueue;
-import io.lazuli.host.Exposure;
-import io.lazuli.host.GatewayDemand;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.NetworkOptions;
-import io.lazuli.host.WebRoleInfo;
 import io.lazuli.service.Samples;
 import io.lazuli.service.network.PortTunnels;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.role.NetworkOptions;
+import io.lazuli.spec.web.Exposure;
+import io.lazuli.spec.web.GatewayDemand;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;

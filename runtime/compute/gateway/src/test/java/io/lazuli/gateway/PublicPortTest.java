@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.Exposure;
-import io.lazuli.host.PublicPort;
-import io.lazuli.host.WebRoleInfo;
 import io.lazuli.net.certificate.Certificates;
 import io.lazuli.net.tls.TlsMode;
+import io.lazuli.spec.role.PublicPort;
+import io.lazuli.spec.web.Exposure;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;

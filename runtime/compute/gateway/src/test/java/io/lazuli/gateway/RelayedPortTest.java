@@ -1,8 +1,8 @@
 package io.lazuli.gateway;
 
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.WebInstance;
 import io.lazuli.net.tls.TlsMode;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.web.WebInstance;
 import io.lazuli.testsupport.Area;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.GatewayPolicy;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.RequestLimits;
-import io.lazuli.host.Route;
-import io.lazuli.host.TrafficState;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.role.GatewayPolicy;
+import io.lazuli.spec.role.RequestLimits;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.TrafficState;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

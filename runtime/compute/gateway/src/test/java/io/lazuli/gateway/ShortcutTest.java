@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.EntityShortcut;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.web.EntityShortcut;
+import io.lazuli.spec.web.WebRoleInfo;
 import io.lazuli.support.entity.HttpCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

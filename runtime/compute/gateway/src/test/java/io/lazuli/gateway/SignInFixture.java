@@ -3,8 +3,8 @@ package io.lazuli.gateway;
 import static io.lazuli.gateway.FakeIdentities.user;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lazuli.host.SignInRule;
-import io.lazuli.host.WebInstance;
+import io.lazuli.spec.role.SignInRule;
+import io.lazuli.spec.web.WebInstance;
 import java.io.IOException;
 import java.util.List;
 

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.SignInRule;
 import io.lazuli.security.identity.Admissions;
 import io.lazuli.security.identity.IdentityException;
 import io.lazuli.security.identity.Principal;
+import io.lazuli.spec.role.SignInRule;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;

@@ -3,12 +3,12 @@ package io.lazuli.gateway;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.lazuli.host.GatewayPolicy;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.RequestLimits;
-import io.lazuli.host.TrafficState;
-import io.lazuli.host.WebInstance;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.role.GatewayPolicy;
+import io.lazuli.spec.role.RequestLimits;
+import io.lazuli.spec.web.TrafficState;
+import io.lazuli.spec.web.WebInstance;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

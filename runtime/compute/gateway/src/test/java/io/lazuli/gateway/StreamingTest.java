@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.InstanceState;
+import io.lazuli.spec.instance.InstanceState;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.gateway.visits.VisitReport;
 import io.lazuli.gateway.visits.VisitTally;
-import io.lazuli.host.TrafficState;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.web.TrafficState;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.List;
 import java.util.Optional;
 

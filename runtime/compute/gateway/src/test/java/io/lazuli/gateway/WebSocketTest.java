@@ -2,7 +2,7 @@ package io.lazuli.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lazuli.host.InstanceState;
+import io.lazuli.spec.instance.InstanceState;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import java.net.URI;

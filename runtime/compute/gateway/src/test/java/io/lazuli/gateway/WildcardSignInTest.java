@@ -2,8 +2,8 @@ package io.lazuli.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lazuli.host.Route;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.io.IOException;
 import java.util.List;
 

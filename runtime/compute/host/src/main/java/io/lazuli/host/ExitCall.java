@@ -1,6 +1,7 @@
 package io.lazuli.host;
 
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.instance.InstanceKey;
 
 /**
  * An instance's code has called {@code System.exit} in the process of its node, which ends with it.

@@ -1,6 +1,7 @@
 package io.lazuli.host;
 
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.instance.CopyId;
 
 /**
  * The files of an instance's role have filled the disk of a node, which has stopped the instance.

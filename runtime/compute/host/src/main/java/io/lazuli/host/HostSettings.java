@@ -2,6 +2,7 @@ package io.lazuli.host;
 
 import com.typesafe.config.Config;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.kernel.ports.PortSettings;
 import io.lazuli.net.client.TrustFiles;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,6 @@ public record HostSettings(
     private static final long SECOND = 1_000;
     private static final long MINUTE = 60 * SECOND;
     private static final long HOUR = 60 * MINUTE;
-    private static final int MAX_PORT = 65_535;
 
     /** When an instance that ended is started again. */
     public record RestartSettings(long minBackoffMillis, long maxBackoffMillis, long resetAfterMillis, int failedAfter) {}
@@ -32,9 +32,6 @@ public record HostSettings(
 
     /** How roles reach the storage service. */
     public record QueueSettings(long retryForMillis, long minBackoffMillis, long maxBackoffMillis, long requestTimeoutMillis) {}
-
-    /** The ports of web instances, both ends included. */
-    public record PortSettings(int first, int last, long reuseAfterMillis) {}
 
     /** @param startTimeoutMillis of roles that name none */
     public record HealthSettings(
@@ -57,7 +54,7 @@ public record HostSettings(
                 reader.bytesIn("log.max-bytes", 64L << 10, 1L << 30),
                 roleHost(reader, trust),
                 queue(reader),
-                ports(reader),
+                PortSettings.of(config),
                 health(reader),
                 reader.millisIn("package-sweep-interval", 10, 24 * HOUR),
                 reader.millisIn("disk-check-interval", 10, MINUTE),
@@ -65,12 +62,6 @@ public record HostSettings(
                 SandboxSettings.of(config),
                 reader.bool("overlays"),
                 ResourceSettings.of(config));
-    }
-
-    private static PortSettings ports(SettingsReader reader) {
-        int first = reader.intIn("ports.first", 1_024, MAX_PORT);
-        return new PortSettings(
-                first, reader.intIn("ports.last", first, MAX_PORT), reader.millisIn("ports.reuse-after", 0, HOUR));
     }
 
     private static HealthSettings health(SettingsReader reader) {

@@ -2,6 +2,9 @@ package io.lazuli.host;
 
 import io.lazuli.role.CloudService;
 import io.lazuli.security.identity.ManagedIdentities;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.StorageAccess;
+import io.lazuli.spec.instance.Tenancy;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 

@@ -1,5 +1,10 @@
 package io.lazuli.host;
 
+import io.lazuli.spec.instance.StorageAccess;
+import io.lazuli.spec.instance.Tenancy;
+import io.lazuli.spec.role.DatabaseAccess;
+import io.lazuli.spec.role.DatabaseRef;
+import io.lazuli.spec.role.SecretRef;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,5 +1,7 @@
 package io.lazuli.host;
 
+import io.lazuli.spec.instance.InstanceSpec;
+
 /** Is told when the code of an instance or of a job's run starts and ends on this node. Called by actors; it must not block. */
 @FunctionalInterface
 public interface RunListener {

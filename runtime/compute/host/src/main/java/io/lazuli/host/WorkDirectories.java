@@ -2,6 +2,7 @@ package io.lazuli.host;
 
 import io.lazuli.host.ids.IdSpace;
 import io.lazuli.host.ids.OwnedFiles;
+import io.lazuli.spec.instance.InstanceKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryIteratorException;

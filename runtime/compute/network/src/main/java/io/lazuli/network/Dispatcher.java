@@ -2,13 +2,13 @@ package io.lazuli.network;
 
 import io.lazuli.gateway.PrivateGateway.Caller;
 import io.lazuli.gateway.PrivateGateway.Target;
-import io.lazuli.host.Exposure;
 import io.lazuli.host.PrivateName;
 import io.lazuli.net.listen.RefusalLog;
 import io.lazuli.net.listen.SandboxClients;
 import io.lazuli.net.relay.StreamEnd;
 import io.lazuli.network.names.NameTable;
 import io.lazuli.network.names.Resolution;
+import io.lazuli.spec.web.Exposure;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;

@@ -1,16 +1,16 @@
 package io.lazuli.network;
 
 import io.lazuli.gateway.service.ImageRelay;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.RelayAccess;
-import io.lazuli.host.Tenancy;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.host.network.SandboxNetworks;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.net.listen.LoopbackPort;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.Tenancy;
+import io.lazuli.spec.web.RelayAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;

@@ -1,11 +1,11 @@
 package io.lazuli.network;
 
 import io.lazuli.gateway.PrivateGateway.Caller;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.RoleOptions;
-import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.HostPort;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.Tenancy;
+import io.lazuli.spec.role.RoleOptions;
 import java.net.InetAddress;
 import java.util.Set;
 import java.util.function.Function;

@@ -2,7 +2,6 @@ package io.lazuli.network;
 
 import io.lazuli.api.Resource;
 import io.lazuli.api.monitor.StatusApi;
-import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.MachineAddresses;
@@ -13,6 +12,7 @@ import io.lazuli.service.ServiceContext;
 import io.lazuli.service.network.NetworkPolicy;
 import io.lazuli.service.projects.Ownership;
 import io.lazuli.service.projects.Projects;
+import io.lazuli.spec.instance.Tenancy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -1,7 +1,6 @@
 package io.lazuli.network;
 
 import io.lazuli.gateway.PrivateGateway.Caller;
-import io.lazuli.host.RoleOptions;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.net.listen.SandboxClients;
@@ -9,6 +8,7 @@ import io.lazuli.net.relay.StreamEnd;
 import io.lazuli.network.hub.Namespace;
 import io.lazuli.network.names.NameServer;
 import io.lazuli.network.rules.RouteScripts;
+import io.lazuli.spec.role.RoleOptions;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.net.Inet4Address;

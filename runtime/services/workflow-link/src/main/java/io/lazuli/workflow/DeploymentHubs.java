@@ -1,9 +1,6 @@
 package io.lazuli.workflow;
 
 import io.lazuli.api.access.IsolationApi;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.StorageAccess;
-import io.lazuli.host.WorkflowAccess;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.SigningKey;
@@ -11,6 +8,9 @@ import io.lazuli.service.Hooks;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.projects.Departure;
 import io.lazuli.service.projects.DeploymentAccounts;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.StorageAccess;
+import io.lazuli.spec.instance.WorkflowAccess;
 import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.workflow.AccessToken;
 import io.lazuli.storage.workflow.HubName;

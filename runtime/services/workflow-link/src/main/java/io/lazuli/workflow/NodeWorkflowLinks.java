@@ -1,7 +1,6 @@
 package io.lazuli.workflow;
 
 import io.lazuli.api.access.IsolationApi;
-import io.lazuli.host.WorkflowAccess;
 import io.lazuli.host.link.NodeServices;
 import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.FormatLevel;
@@ -14,6 +13,7 @@ import io.lazuli.service.ServiceContext;
 import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.projects.Departure;
 import io.lazuli.service.projects.DeploymentAccounts;
+import io.lazuli.spec.instance.WorkflowAccess;
 import io.lazuli.storage.workflow.client.Hubs;
 import java.time.Duration;
 import java.util.function.Predicate;

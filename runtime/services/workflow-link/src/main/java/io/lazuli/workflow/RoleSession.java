@@ -1,8 +1,8 @@
 package io.lazuli.workflow;
 
-import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.link.Link;
 import io.lazuli.host.link.WorkflowMessage;
+import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.WorkflowException;
 import io.lazuli.storage.workflow.client.Completions;

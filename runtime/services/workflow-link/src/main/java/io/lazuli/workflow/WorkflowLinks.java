@@ -1,11 +1,11 @@
 package io.lazuli.workflow;
 
-import io.lazuli.host.CallableRole;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.RoleKind;
 import io.lazuli.host.link.Link;
 import io.lazuli.host.link.NodeServices;
 import io.lazuli.host.link.WorkflowMessage;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.web.CallableRole;
 import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.client.Hubs;
 import io.lazuli.support.link.Endpoint;

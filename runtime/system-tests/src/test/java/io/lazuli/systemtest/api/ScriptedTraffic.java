@@ -5,7 +5,7 @@ import io.lazuli.api.fabric.TrafficSurvey;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.TrafficService;
 import io.lazuli.fabric.routes.TrafficRoutes;
-import io.lazuli.host.TrafficState;
+import io.lazuli.spec.web.TrafficState;
 import java.util.Map;
 
 /** A deployment whose staged version has had no request, at gateways in every state. */

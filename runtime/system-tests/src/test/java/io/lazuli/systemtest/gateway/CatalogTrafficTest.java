@@ -3,11 +3,11 @@ package io.lazuli.systemtest.gateway;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.RoleNetwork;
-import io.lazuli.host.WebCatalog;
-import io.lazuli.host.publish.WebPublisher;
-import io.lazuli.host.publish.WebReport;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.instance.RoleNetwork;
+import io.lazuli.spec.web.WebCatalog;
+import io.lazuli.spec.web.WebPublisherProtocol;
+import io.lazuli.spec.web.WebReport;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
@@ -58,7 +58,7 @@ class CatalogTrafficTest {
             assertEquals(deployed, sum(cloud, CATALOGS));
 
             // The feed fails on a report without a publisher, and is restarted.
-            tell(cloud, "node-2", "/user/gateway/" + WebPublisher.FETCHING_GATEWAY_NAME,
+            tell(cloud, "node-2", "/user/gateway/" + WebPublisherProtocol.FETCHING_GATEWAY_NAME,
                     new WebReport(null, new NodeId("node-2"), 1, WebCatalog.UNKNOWN, List.of()));
             Await.until("the new feed has fetched the catalog", () -> sum(cloud, CATALOGS) > deployed);
             awaitServed(cloud, "shop");
@@ -76,8 +76,8 @@ class CatalogTrafficTest {
 
     /** Registers a publisher that never answers. Each gateway polls it once a second. */
     private void countPolls(ActorSystem<?> system) {
-        system.receptionist().tell(Receptionist.register(WebPublisher.SERVICE_KEY, system.systemActorOf(
-                Behaviors.<WebPublisher.Command>receiveMessage(poll -> {
+        system.receptionist().tell(Receptionist.register(WebPublisherProtocol.SERVICE_KEY, system.systemActorOf(
+                Behaviors.<WebPublisherProtocol.Command>receiveMessage(poll -> {
                     polls.incrementAndGet();
                     return Behaviors.same();
                 }), "silent-publisher", Props.empty())));

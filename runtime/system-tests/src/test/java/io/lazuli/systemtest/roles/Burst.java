@@ -3,9 +3,9 @@ package io.lazuli.systemtest.roles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.host.HostSettings.QueueSettings;
-import io.lazuli.host.StorageAccess;
 import io.lazuli.host.queue.QueueClient;
 import io.lazuli.role.RoleQueue;
+import io.lazuli.spec.instance.StorageAccess;
 import io.lazuli.systemtest.load.ConstantRateClient;
 import io.lazuli.systemtest.load.ConstantRateClient.Call;
 import io.lazuli.systemtest.load.ConstantRateClient.Operation;

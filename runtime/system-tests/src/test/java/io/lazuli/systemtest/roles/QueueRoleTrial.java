@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.host.HostSettings.QueueSettings;
-import io.lazuli.host.StorageAccess;
 import io.lazuli.host.queue.QueueClient;
 import io.lazuli.role.RoleQueue;
+import io.lazuli.spec.instance.StorageAccess;
 import io.lazuli.systemtest.support.EchoRole;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;

@@ -5,9 +5,9 @@ import io.lazuli.api.Call;
 import io.lazuli.api.Resource;
 import io.lazuli.api.View;
 import io.lazuli.fabric.api.BuildResults;
-import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.service.projects.Projects;
+import io.lazuli.spec.packages.PackageSource;
 
 /** Finds the builds that a request means. Several projects may have built under a name that nobody owns. Methods block. */
 record BuildLookup(BuildCatalog catalog, Projects projects, PackageSource packages) {

@@ -2,9 +2,9 @@ package io.lazuli.builder.control;
 
 import io.lazuli.builder.docker.Buildah;
 import io.lazuli.builder.work.BuildExecutor;
-import io.lazuli.host.NodeReport;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.packing.recipe.Language;
+import io.lazuli.spec.agent.NodeReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.lazuli.builder.control;
 
 import io.lazuli.fabric.api.FabricService;
-import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.spec.instance.Tenancy;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

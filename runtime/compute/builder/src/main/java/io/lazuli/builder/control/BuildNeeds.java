@@ -1,6 +1,6 @@
 package io.lazuli.builder.control;
 
-import io.lazuli.host.Tenancy;
+import io.lazuli.spec.instance.Tenancy;
 import java.util.List;
 
 /**

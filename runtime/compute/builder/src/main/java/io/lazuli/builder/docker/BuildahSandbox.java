@@ -2,13 +2,13 @@ package io.lazuli.builder.docker;
 
 import io.lazuli.builder.work.BuildFailure;
 import io.lazuli.builder.work.Workspace;
-import io.lazuli.host.ImageOptions;
 import io.lazuli.host.container.Container;
 import io.lazuli.host.container.ContainerFiles;
 import io.lazuli.host.container.ImageLaunch;
 import io.lazuli.host.ids.OwnedFiles;
 import io.lazuli.kernel.ids.SystemTool;
 import io.lazuli.packing.image.ImageConfig;
+import io.lazuli.spec.role.ImageOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

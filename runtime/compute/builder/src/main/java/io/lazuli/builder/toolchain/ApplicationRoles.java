@@ -4,11 +4,11 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
-import io.lazuli.host.ImageOptions;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.packages.RoleManifest;
 import io.lazuli.packing.ServiceConfText;
 import io.lazuli.packing.image.ImageLock;
+import io.lazuli.spec.role.ImageOptions;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleManifest;
 import java.util.List;
 import java.util.Map;
 

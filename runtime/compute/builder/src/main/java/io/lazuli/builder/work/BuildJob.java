@@ -1,7 +1,7 @@
 package io.lazuli.builder.work;
 
-import io.lazuli.host.Tenancy;
 import io.lazuli.host.place.BuildCacheName;
+import io.lazuli.spec.instance.Tenancy;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

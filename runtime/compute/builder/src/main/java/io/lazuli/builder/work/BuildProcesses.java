@@ -1,8 +1,6 @@
 package io.lazuli.builder.work;
 
-import io.lazuli.host.InstanceKey;
 import io.lazuli.host.OomScore;
-import io.lazuli.host.Resources;
 import io.lazuli.host.SandboxLimits;
 import io.lazuli.host.agent.HostParts;
 import io.lazuli.host.code.Errors;
@@ -13,6 +11,8 @@ import io.lazuli.host.program.ScriptProcess;
 import io.lazuli.host.room.ResourceConsumer;
 import io.lazuli.host.room.SandboxKind;
 import io.lazuli.host.sandbox.Sandbox;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.Resources;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,6 +1,5 @@
 package io.lazuli.builder.work;
 
-import io.lazuli.host.Exits;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.packing.BuiltFolder;
 import io.lazuli.packing.Packed;
@@ -9,6 +8,7 @@ import io.lazuli.packing.input.ListingPool;
 import io.lazuli.packing.recipe.BuildPlan;
 import io.lazuli.packing.recipe.Language;
 import io.lazuli.packing.recipe.ToolchainNeed;
+import io.lazuli.spec.agent.Exits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.lazuli.builder.work;
 
-import io.lazuli.host.InstanceKey;
 import io.lazuli.host.agent.HostParts;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.host.program.ScriptProcess;
@@ -9,6 +8,7 @@ import io.lazuli.kernel.Blocking;
 import io.lazuli.net.client.TrustFiles;
 import io.lazuli.packing.recipe.BuildPlan;
 import io.lazuli.packing.recipe.Language;
+import io.lazuli.spec.instance.InstanceKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

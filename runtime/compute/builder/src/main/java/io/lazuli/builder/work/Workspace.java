@@ -1,14 +1,12 @@
 package io.lazuli.builder.work;
 
 import io.lazuli.api.Resource;
-import io.lazuli.host.InstanceKey;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.agent.HostParts;
 import io.lazuli.host.container.Container;
 import io.lazuli.host.container.ImageLaunch;
 import io.lazuli.host.ids.OwnedFiles;
 import io.lazuli.host.network.NetworkNamespace;
-import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageFiles;
 import io.lazuli.kernel.ids.SystemTool;
 import io.lazuli.packing.PackingException;
@@ -16,6 +14,8 @@ import io.lazuli.packing.SourceArchive;
 import io.lazuli.packing.input.ListingPool;
 import io.lazuli.packing.recipe.BuildPlan;
 import io.lazuli.packing.recipe.Recipes;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.instance.InstanceKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

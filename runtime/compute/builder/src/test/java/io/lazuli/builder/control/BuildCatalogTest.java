@@ -12,7 +12,7 @@ import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.api.Quotas;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
-import io.lazuli.host.Tenancy;
+import io.lazuli.spec.instance.Tenancy;
 import io.lazuli.storage.store.StoreUnavailableException;
 import java.util.List;
 import java.util.Map;

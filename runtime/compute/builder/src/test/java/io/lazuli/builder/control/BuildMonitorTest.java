@@ -3,7 +3,7 @@ package io.lazuli.builder.control;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.fabric.api.FabricService;
-import io.lazuli.host.Tenancy;
+import io.lazuli.spec.instance.Tenancy;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

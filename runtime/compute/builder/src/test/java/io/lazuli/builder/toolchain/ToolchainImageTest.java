@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Caller;
-import io.lazuli.host.packages.RoleManifest;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.image.store.ImageStore;
 import io.lazuli.packing.Packed;
@@ -20,6 +19,7 @@ import io.lazuli.packing.image.Blob;
 import io.lazuli.packing.image.Digests;
 import io.lazuli.packing.image.ImageManifest;
 import io.lazuli.packing.image.PlatformImage;
+import io.lazuli.spec.role.RoleManifest;
 import io.lazuli.testsupport.TestImage;
 import io.lazuli.testsupport.TestTar;
 import java.io.IOException;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.packing.Packed;
 import io.lazuli.packing.recipe.PackageMirror;
+import io.lazuli.spec.instance.Tenancy;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

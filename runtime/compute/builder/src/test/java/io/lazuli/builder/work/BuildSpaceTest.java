@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.Tenancy;
 import io.lazuli.host.disk.DiskNeeds;
 import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.spec.instance.Tenancy;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;

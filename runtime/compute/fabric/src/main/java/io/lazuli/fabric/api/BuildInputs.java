@@ -1,6 +1,6 @@
 package io.lazuli.fabric.api;
 
-import io.lazuli.host.SecretRef;
+import io.lazuli.spec.role.SecretRef;
 import java.util.Map;
 import java.util.Optional;
 

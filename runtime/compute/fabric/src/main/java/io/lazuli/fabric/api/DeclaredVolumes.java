@@ -1,7 +1,7 @@
 package io.lazuli.fabric.api;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.VolumeMount;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.VolumeMount;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.lazuli.fabric.api;
 
 import com.typesafe.config.Config;
-import io.lazuli.host.Route;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.spec.role.Route;
 import java.time.Duration;
 
 /**

@@ -1,8 +1,8 @@
 package io.lazuli.fabric.api;
 
 import com.typesafe.config.Config;
-import io.lazuli.host.packages.GatewayConf;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.spec.conf.GatewayConf;
 
 /** The highest limits that a role may set, by this node's {@code lazuli.gateway.*}. */
 public record GatewayMaxima(long silenceTimeoutMillis, long streamSilenceTimeoutMillis, long bodyBytes) {

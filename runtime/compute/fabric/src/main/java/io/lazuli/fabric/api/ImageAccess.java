@@ -1,7 +1,7 @@
 package io.lazuli.fabric.api;
 
-import io.lazuli.host.ImageOptions;
-import io.lazuli.host.RoleOptions;
+import io.lazuli.spec.role.ImageOptions;
+import io.lazuli.spec.role.RoleOptions;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

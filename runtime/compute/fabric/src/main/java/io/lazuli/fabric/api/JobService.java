@@ -1,9 +1,9 @@
 package io.lazuli.fabric.api;
 
-import io.lazuli.host.DatabaseRef;
-import io.lazuli.host.JobOptions;
-import io.lazuli.host.RunResult;
-import io.lazuli.host.SecretRef;
+import io.lazuli.spec.agent.RunResult;
+import io.lazuli.spec.role.DatabaseRef;
+import io.lazuli.spec.role.JobOptions;
+import io.lazuli.spec.role.SecretRef;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

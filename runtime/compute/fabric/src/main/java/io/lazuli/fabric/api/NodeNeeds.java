@@ -1,9 +1,9 @@
 package io.lazuli.fabric.api;
 
-import io.lazuli.host.ImageSupport;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.RoleOptions;
-import io.lazuli.host.Tenancy;
+import io.lazuli.spec.agent.ImageSupport;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.Tenancy;
+import io.lazuli.spec.role.RoleOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

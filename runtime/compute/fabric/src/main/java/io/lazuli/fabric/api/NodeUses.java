@@ -1,11 +1,11 @@
 package io.lazuli.fabric.api;
 
-import io.lazuli.host.NodeAgentProtocol;
-import io.lazuli.host.NodeUse;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatLevels;
+import io.lazuli.spec.agent.NodeAgentProtocol;
+import io.lazuli.spec.agent.NodeUse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

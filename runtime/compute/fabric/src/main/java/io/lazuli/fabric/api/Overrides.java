@@ -1,8 +1,8 @@
 package io.lazuli.fabric.api;
 
-import io.lazuli.host.Route;
-import io.lazuli.host.SecretRef;
-import io.lazuli.host.packages.GatewayConf;
+import io.lazuli.spec.conf.GatewayConf;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.role.SecretRef;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.lazuli.fabric.api;
 
 import io.lazuli.api.fabric.DeploymentApi;
-import io.lazuli.host.ImageOptions;
+import io.lazuli.spec.role.ImageOptions;
 import java.util.Optional;
 import java.util.Set;
 

@@ -1,6 +1,6 @@
 package io.lazuli.fabric.api;
 
-import io.lazuli.host.InstanceKey;
+import io.lazuli.spec.instance.InstanceKey;
 import java.util.List;
 
 /**

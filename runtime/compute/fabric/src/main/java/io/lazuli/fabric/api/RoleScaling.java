@@ -1,6 +1,6 @@
 package io.lazuli.fabric.api;
 
-import io.lazuli.host.ScaleRule;
+import io.lazuli.spec.role.ScaleRule;
 import java.util.List;
 
 /**

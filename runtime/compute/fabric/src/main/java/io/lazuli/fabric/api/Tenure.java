@@ -1,6 +1,6 @@
 package io.lazuli.fabric.api;
 
-import io.lazuli.host.Tenancy;
+import io.lazuli.spec.instance.Tenancy;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package io.lazuli.fabric.api;
 
-import io.lazuli.host.TrafficState;
+import io.lazuli.spec.web.TrafficState;
 import java.util.concurrent.CompletionStage;
 
 /** Directs the visitors of deployments. A change is durable when its stage completes, and gateways follow a moment later. */

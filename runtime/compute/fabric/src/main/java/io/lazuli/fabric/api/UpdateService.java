@@ -1,15 +1,15 @@
 package io.lazuli.fabric.api;
 
 import io.lazuli.api.fabric.ConfigApi;
-import io.lazuli.host.CallableRole;
-import io.lazuli.host.DatabaseRef;
-import io.lazuli.host.ImageOptions;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.RoleOptions;
-import io.lazuli.host.SecretRef;
-import io.lazuli.host.VolumeMount;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.DatabaseRef;
+import io.lazuli.spec.role.ImageOptions;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.role.SecretRef;
+import io.lazuli.spec.role.VolumeMount;
+import io.lazuli.spec.web.CallableRole;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

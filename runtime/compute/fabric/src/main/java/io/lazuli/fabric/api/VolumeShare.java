@@ -1,6 +1,6 @@
 package io.lazuli.fabric.api;
 
-import io.lazuli.host.VolumeMount;
+import io.lazuli.spec.role.VolumeMount;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

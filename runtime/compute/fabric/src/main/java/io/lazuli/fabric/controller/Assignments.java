@@ -1,10 +1,10 @@
 package io.lazuli.fabric.controller;
 
-import io.lazuli.host.CatalogId;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.NodeAgentProtocol.PeerInfo;
-import io.lazuli.host.WebCatalog;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.agent.NodeAgentProtocol.PeerInfo;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.web.CatalogId;
+import io.lazuli.spec.web.WebCatalog;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

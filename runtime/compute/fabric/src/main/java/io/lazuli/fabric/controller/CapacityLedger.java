@@ -1,12 +1,12 @@
 package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
-import io.lazuli.host.CopyId;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.NodeCapacity;
-import io.lazuli.host.Resources;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.agent.NodeCapacity;
+import io.lazuli.spec.instance.CopyId;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.Resources;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.controller.ComputeNode.Presence;
-import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.agent.NodeAgentProtocol;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 

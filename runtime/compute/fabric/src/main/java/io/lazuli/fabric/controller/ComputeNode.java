@@ -1,8 +1,8 @@
 package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.NodeNeeds;
-import io.lazuli.host.ImageSupport;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.agent.ImageSupport;
 
 /**
  * A node that can run instances, as placement sees it.

@@ -7,8 +7,8 @@ import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.api.Rebalancing;
 import io.lazuli.fabric.api.Work;
-import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.kernel.wire.WireMessage;
+import io.lazuli.spec.agent.NodeAgentProtocol;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 

@@ -1,7 +1,7 @@
 package io.lazuli.fabric.controller;
 
-import io.lazuli.host.InstanceStatus;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.instance.InstanceStatus;
 import java.util.Optional;
 
 /**

@@ -2,12 +2,12 @@ package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.controller.Reconciler.Plan;
-import io.lazuli.host.CopyId;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.NodeReport;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.agent.NodeReport;
+import io.lazuli.spec.instance.CopyId;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.InstanceState;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

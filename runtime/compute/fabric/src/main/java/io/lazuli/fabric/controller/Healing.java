@@ -1,10 +1,10 @@
 package io.lazuli.fabric.controller;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.InstanceStatus;
-import io.lazuli.host.NodeReport;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.agent.NodeReport;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.instance.InstanceStatus;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,8 +2,8 @@ package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.controller.Controller.MembersChanged;
-import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.spec.agent.NodeAgentProtocol;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

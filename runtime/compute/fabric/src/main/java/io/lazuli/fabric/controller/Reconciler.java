@@ -2,10 +2,10 @@ package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.NodeNeeds;
 import io.lazuli.fabric.controller.CapacityLedger.Need;
-import io.lazuli.host.CopyId;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.instance.CopyId;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

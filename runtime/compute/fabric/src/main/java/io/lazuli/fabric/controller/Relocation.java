@@ -3,11 +3,11 @@ package io.lazuli.fabric.controller;
 import io.lazuli.fabric.controller.Balance.Move;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.deployment.DeploymentState;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.InstanceStatus;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.instance.InstanceStatus;
 import java.util.Optional;
 
 /**

@@ -2,11 +2,11 @@ package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.controller.ControllerReply.Refused;
-import io.lazuli.host.GatewayPolicy;
-import io.lazuli.host.NetworkOptions;
-import io.lazuli.host.PublicPort;
-import io.lazuli.host.Route;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.role.GatewayPolicy;
+import io.lazuli.spec.role.NetworkOptions;
+import io.lazuli.spec.role.PublicPort;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;

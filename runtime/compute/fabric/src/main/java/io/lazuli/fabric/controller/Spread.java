@@ -1,7 +1,7 @@
 package io.lazuli.fabric.controller;
 
-import io.lazuli.host.InstanceKey;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.instance.InstanceKey;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;

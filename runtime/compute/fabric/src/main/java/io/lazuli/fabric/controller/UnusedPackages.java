@@ -1,6 +1,6 @@
 package io.lazuli.fabric.controller;
 
-import io.lazuli.host.packages.PackageSource.Stored;
+import io.lazuli.spec.packages.PackageSource.Stored;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -8,6 +8,7 @@ import io.lazuli.fabric.api.ScaleDecision;
 import io.lazuli.fabric.deployment.DeploymentEvent.AutoScaled;
 import io.lazuli.fabric.deployment.DeploymentState.Decision;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
+import io.lazuli.spec.role.RoleSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

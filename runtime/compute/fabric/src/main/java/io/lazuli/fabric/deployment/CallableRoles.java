@@ -1,8 +1,8 @@
 package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.HistoryEntry;
-import io.lazuli.host.CallableRole;
-import io.lazuli.host.RoleKind;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.web.CallableRole;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -7,9 +7,9 @@ import io.lazuli.fabric.api.FabricService.InstancePhase;
 import io.lazuli.fabric.api.FabricService.RoleInfo;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
-import io.lazuli.host.Exposure;
-import io.lazuli.host.RoleOptions;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.web.Exposure;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.Collection;
 import java.util.List;
 

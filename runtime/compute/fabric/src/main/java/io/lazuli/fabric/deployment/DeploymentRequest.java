@@ -6,8 +6,9 @@ import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.UpdatePolicy;
-import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.wire.WireMessage;
+import io.lazuli.spec.instance.Tenancy;
+import io.lazuli.spec.role.RoleSpec;
 import java.util.List;
 import java.util.Map;
 

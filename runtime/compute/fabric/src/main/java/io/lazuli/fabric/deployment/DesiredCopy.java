@@ -1,8 +1,8 @@
 package io.lazuli.fabric.deployment;
 
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.VolumeVersion;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.VolumeVersion;
+import io.lazuli.spec.role.RoleKind;
 import java.util.List;
 
 /**

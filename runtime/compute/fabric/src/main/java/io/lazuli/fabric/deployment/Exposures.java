@@ -1,9 +1,9 @@
 package io.lazuli.fabric.deployment;
 
-import io.lazuli.host.Exposure;
-import io.lazuli.host.NetworkOptions;
-import io.lazuli.host.PublicPort;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.role.NetworkOptions;
+import io.lazuli.spec.role.PublicPort;
+import io.lazuli.spec.web.Exposure;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.lazuli.fabric.deployment;
 
-import io.lazuli.host.RoleKind;
+import io.lazuli.spec.role.RoleKind;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -2,10 +2,11 @@ package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.HistoryEntry.Cause;
 import io.lazuli.fabric.api.VolumeShare;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.Route;
-import io.lazuli.host.Tenancy;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.instance.Tenancy;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,7 @@ public record Footprint(Tenancy tenancy, int instances, long memoryMib, Set<Stri
             return Set.of();
         }
         return Stream.concat(
-                        Stream.of(new WebRoleInfo(state.name(), WebRoleInfo.MAIN_ROLE, List.of(), "")),
+                        Stream.of(new WebRoleInfo(state.name(), RoleSpec.MAIN_ROLE, List.of(), "")),
                         state.allVersions().flatMap(version -> version.webRoles(state.name(), state.tenancy()).stream()))
                 .flatMap(role -> Stream.of(role, role.asStaged())).flatMap(role -> role.allRoutes(cloudDomain).stream())
                 .collect(Collectors.toUnmodifiableSet());

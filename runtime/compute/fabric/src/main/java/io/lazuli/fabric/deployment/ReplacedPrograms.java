@@ -1,11 +1,11 @@
 package io.lazuli.fabric.deployment;
 
-import io.lazuli.host.CopyId;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.Isolation;
-import io.lazuli.host.VolumeMount;
-import io.lazuli.host.unsaved.UnsavedSearch;
+import io.lazuli.spec.agent.UnsavedSearch;
+import io.lazuli.spec.instance.CopyId;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.Isolation;
+import io.lazuli.spec.role.VolumeMount;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -4,7 +4,7 @@ import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.fabric.deployment.DesiredCopy.Use;
-import io.lazuli.host.InstanceKey;
+import io.lazuli.spec.instance.InstanceKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

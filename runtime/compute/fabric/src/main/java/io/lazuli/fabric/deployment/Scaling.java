@@ -2,7 +2,8 @@ package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.deployment.DeploymentReply.Refused;
-import io.lazuli.host.RoleKind;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

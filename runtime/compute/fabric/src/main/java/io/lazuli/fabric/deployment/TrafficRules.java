@@ -2,8 +2,8 @@ package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.deployment.DeploymentState.Decision;
-import io.lazuli.host.TrafficState;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.web.TrafficState;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

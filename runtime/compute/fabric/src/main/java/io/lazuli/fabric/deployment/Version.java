@@ -1,16 +1,17 @@
 package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.Overrides;
-import io.lazuli.host.DatabaseRef;
-import io.lazuli.host.Exposure;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.RoleOptions;
-import io.lazuli.host.Route;
-import io.lazuli.host.Tenancy;
-import io.lazuli.host.VolumeVersion;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.Tenancy;
+import io.lazuli.spec.instance.VolumeVersion;
+import io.lazuli.spec.role.DatabaseRef;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.Exposure;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

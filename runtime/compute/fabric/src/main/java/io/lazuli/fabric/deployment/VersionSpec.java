@@ -1,6 +1,7 @@
 package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.spec.role.RoleSpec;
 import java.util.List;
 
 /**

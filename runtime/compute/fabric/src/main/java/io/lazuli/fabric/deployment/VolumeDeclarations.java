@@ -1,10 +1,11 @@
 package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.DeclaredVolumes;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.ScaleRule;
-import io.lazuli.host.VolumeOptions;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.ScaleRule;
+import io.lazuli.spec.role.VolumeOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,8 @@
 package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.UpdateStage;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

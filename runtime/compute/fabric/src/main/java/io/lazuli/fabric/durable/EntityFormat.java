@@ -2,7 +2,7 @@ package io.lazuli.fabric.durable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lazuli.host.EntityOptions;
+import io.lazuli.spec.role.EntityOptions;
 import java.util.ArrayList;
 import java.util.List;
 

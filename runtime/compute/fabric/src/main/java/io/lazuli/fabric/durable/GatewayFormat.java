@@ -6,10 +6,10 @@ import static io.lazuli.fabric.durable.DurableFormat.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lazuli.host.GatewayPolicy;
-import io.lazuli.host.HttpProtocol;
-import io.lazuli.host.RequestLimits;
-import io.lazuli.host.WebOptions;
+import io.lazuli.spec.role.GatewayPolicy;
+import io.lazuli.spec.role.HttpProtocol;
+import io.lazuli.spec.role.RequestLimits;
+import io.lazuli.spec.role.WebOptions;
 import java.util.TreeMap;
 
 /** The stored form of a role's protocol and {@link GatewayPolicy}. A role that has the defaults stores nothing. */

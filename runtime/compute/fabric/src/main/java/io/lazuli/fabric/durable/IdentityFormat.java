@@ -5,8 +5,8 @@ import static io.lazuli.fabric.durable.DurableFormat.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lazuli.host.IdentityOptions;
-import io.lazuli.host.SignInRule;
+import io.lazuli.spec.role.IdentityOptions;
+import io.lazuli.spec.role.SignInRule;
 import java.util.List;
 import java.util.stream.StreamSupport;
 

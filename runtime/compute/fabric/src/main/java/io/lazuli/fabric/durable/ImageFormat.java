@@ -6,9 +6,9 @@ import static io.lazuli.fabric.durable.DurableFormat.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lazuli.host.ImageHealth;
-import io.lazuli.host.ImageOptions;
-import io.lazuli.host.ImageProcess;
+import io.lazuli.spec.role.ImageHealth;
+import io.lazuli.spec.role.ImageOptions;
+import io.lazuli.spec.role.ImageProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

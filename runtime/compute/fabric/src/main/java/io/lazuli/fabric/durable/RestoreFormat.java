@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.deployment.DeploymentEvent;
 import io.lazuli.fabric.deployment.DeploymentState;
-import io.lazuli.host.TrafficState;
+import io.lazuli.spec.web.TrafficState;
 import java.util.ArrayList;
 import java.util.List;
 

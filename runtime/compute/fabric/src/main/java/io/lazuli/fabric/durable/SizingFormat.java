@@ -10,9 +10,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.fabric.api.ScaleDecision;
 import io.lazuli.fabric.deployment.Autoscaling;
 import io.lazuli.fabric.deployment.DeploymentEvent.AutoScaled;
-import io.lazuli.host.Resources;
-import io.lazuli.host.ScaleRule;
-import io.lazuli.host.Sizing;
+import io.lazuli.spec.role.Resources;
+import io.lazuli.spec.role.ScaleRule;
+import io.lazuli.spec.role.Sizing;
 import java.util.ArrayList;
 import java.util.List;
 

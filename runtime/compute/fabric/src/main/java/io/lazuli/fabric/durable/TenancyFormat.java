@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.fabric.api.Tenure;
 import io.lazuli.fabric.deployment.DeploymentState;
-import io.lazuli.host.Tenancy;
+import io.lazuli.spec.instance.Tenancy;
 
 /** The stored form of a deployment's project, by the rules of {@link DurableFormat}. */
 final class TenancyFormat {

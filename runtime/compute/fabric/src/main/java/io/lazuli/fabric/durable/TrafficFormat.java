@@ -2,7 +2,7 @@ package io.lazuli.fabric.durable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lazuli.host.TrafficState;
+import io.lazuli.spec.web.TrafficState;
 
 /** The stored form of maintenance and the staged share, by the rules of {@link DurableFormat}. Defaults are left out. */
 final class TrafficFormat {

@@ -7,8 +7,8 @@ import static io.lazuli.fabric.durable.DurableFormat.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lazuli.host.VolumeMount;
-import io.lazuli.host.VolumeOptions;
+import io.lazuli.spec.role.VolumeMount;
+import io.lazuli.spec.role.VolumeOptions;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import static io.lazuli.fabric.durable.DurableFormat.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lazuli.host.WebOptions;
+import io.lazuli.spec.role.WebOptions;
 
 /** The stored form of {@link WebOptions}, within a role's options. A role that uses none of them stores nothing. */
 final class WebFormat {

@@ -1,9 +1,9 @@
 package io.lazuli.fabric.job;
 
 import io.lazuli.fabric.deployment.DeploymentRequest;
-import io.lazuli.host.JobProtocol;
-import io.lazuli.host.JobProtocol.RunReport;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.agent.JobProtocol;
+import io.lazuli.spec.agent.JobProtocol.RunReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

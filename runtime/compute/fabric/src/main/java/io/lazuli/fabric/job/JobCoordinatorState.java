@@ -1,8 +1,8 @@
 package io.lazuli.fabric.job;
 
 import io.lazuli.fabric.api.DurableRecord;
-import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.role.RoleSpec;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.lazuli.fabric.job;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.JobService;
-import io.lazuli.host.LogTail;
-import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.kernel.wire.WireMessage;
+import io.lazuli.spec.agent.LogTail;
+import io.lazuli.spec.agent.NodeAgentProtocol;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 

@@ -1,7 +1,7 @@
 package io.lazuli.fabric.job;
 
-import io.lazuli.host.SecretRef;
 import io.lazuli.kernel.wire.WireMessage;
+import io.lazuli.spec.role.SecretRef;
 import java.util.List;
 import java.util.Map;
 

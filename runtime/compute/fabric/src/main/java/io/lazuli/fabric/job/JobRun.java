@@ -2,18 +2,18 @@ package io.lazuli.fabric.job;
 
 import io.lazuli.fabric.api.JobService;
 import io.lazuli.fabric.api.JobService.RunCause;
-import io.lazuli.fabric.deployment.RoleSpec;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.JobProtocol;
-import io.lazuli.host.LogTail;
-import io.lazuli.host.Resources;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.RunResult;
-import io.lazuli.host.VolumeOptions;
-import io.lazuli.host.VolumeVersion;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.spec.agent.JobProtocol;
+import io.lazuli.spec.agent.LogTail;
+import io.lazuli.spec.agent.RunResult;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.VolumeVersion;
+import io.lazuli.spec.role.Resources;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.VolumeOptions;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.lazuli.fabric.job;
 
-import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.Version;
-import io.lazuli.host.VolumeOptions;
+import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.VolumeOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

@@ -1,7 +1,7 @@
 package io.lazuli.fabric.job;
 
-import io.lazuli.host.JobOptions;
 import io.lazuli.kernel.CronSchedule;
+import io.lazuli.spec.role.JobOptions;
 import java.time.ZoneId;
 import java.util.stream.LongStream;
 

@@ -1,6 +1,6 @@
 package io.lazuli.fabric.packages;
 
-import io.lazuli.host.packages.InvalidPackageException;
+import io.lazuli.spec.conf.InvalidPackageException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

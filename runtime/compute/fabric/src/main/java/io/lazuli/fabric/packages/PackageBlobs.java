@@ -2,8 +2,8 @@ package io.lazuli.fabric.packages;
 
 import static io.lazuli.storage.model.StorageErrorCode.CONTAINER_NOT_FOUND;
 
-import io.lazuli.host.packages.PackageDescription;
-import io.lazuli.host.packages.PackageSource.Stored;
+import io.lazuli.spec.conf.PackageDescription;
+import io.lazuli.spec.packages.PackageSource.Stored;
 import io.lazuli.storage.partition.blob.BlobConditions;
 import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.partition.blob.BlobService.OpenBlob;

@@ -2,7 +2,7 @@ package io.lazuli.fabric.packages;
 
 import static io.lazuli.fabric.packages.StorageCalls.await;
 
-import io.lazuli.host.packages.PackageSource.Stored;
+import io.lazuli.spec.packages.PackageSource.Stored;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.Claim;

@@ -4,10 +4,10 @@ import io.lazuli.api.Resource;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.Quotas;
-import io.lazuli.host.Tenancy;
 import io.lazuli.service.network.PortRange;
 import io.lazuli.service.network.ProjectNetwork;
 import io.lazuli.service.projects.StorageQuotas;
+import io.lazuli.spec.instance.Tenancy;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -3,7 +3,7 @@ package io.lazuli.fabric.project;
 import io.lazuli.fabric.api.CustomHost;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
-import io.lazuli.host.Route;
+import io.lazuli.spec.role.Route;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -23,16 +23,17 @@ import io.lazuli.fabric.api.NodeUses;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.UpdateService;
-import io.lazuli.host.ImageOptions;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.NetworkOptions;
-import io.lazuli.host.NodeUse;
-import io.lazuli.host.NodeUse.InstanceUse;
 import io.lazuli.host.PrivateName;
-import io.lazuli.host.PublicPort;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.VolumeMount;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.agent.NodeUse;
+import io.lazuli.spec.agent.NodeUse.InstanceUse;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.ImageOptions;
+import io.lazuli.spec.role.NetworkOptions;
+import io.lazuli.spec.role.PublicPort;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.VolumeMount;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -191,7 +192,7 @@ public record DeploymentRoutes(
         if (role.kind() == RoleKind.WEB) {
             return urls.apply(new WebRoleInfo(deployment, role.name(), role.routes(), ""));
         }
-        return role.routes().isEmpty() ? null : urls.apply(new WebRoleInfo(deployment, WebRoleInfo.MAIN_ROLE, List.of(), ""))
+        return role.routes().isEmpty() ? null : urls.apply(new WebRoleInfo(deployment, RoleSpec.MAIN_ROLE, List.of(), ""))
                 .stream().map(site -> site + role.name() + "/").toList();
     }
 

@@ -1,8 +1,8 @@
 package io.lazuli.fabric.routes;
 
-import io.lazuli.host.ImageOptions;
-import io.lazuli.host.packages.PackageSource;
-import io.lazuli.host.packages.RoleManifest;
+import io.lazuli.spec.packages.PackageSource;
+import io.lazuli.spec.role.ImageOptions;
+import io.lazuli.spec.role.RoleManifest;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -12,7 +12,7 @@ import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.RoleScaling;
 import io.lazuli.fabric.api.UpdateService;
-import io.lazuli.host.ScaleRule;
+import io.lazuli.spec.role.ScaleRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

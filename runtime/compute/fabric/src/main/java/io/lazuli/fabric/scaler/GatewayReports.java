@@ -1,7 +1,7 @@
 package io.lazuli.fabric.scaler;
 
-import io.lazuli.host.GatewayDemand;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.web.GatewayDemand;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

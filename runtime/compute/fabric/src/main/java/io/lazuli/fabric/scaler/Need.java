@@ -1,7 +1,7 @@
 package io.lazuli.fabric.scaler;
 
-import io.lazuli.host.ScaleRule;
-import io.lazuli.host.ScaleSchedule;
+import io.lazuli.spec.role.ScaleRule;
+import io.lazuli.spec.role.ScaleSchedule;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;

@@ -1,7 +1,7 @@
 package io.lazuli.fabric.scaler;
 
 import io.lazuli.fabric.deployment.DeploymentRequest.AutoScale;
-import io.lazuli.host.ScaleRule;
+import io.lazuli.spec.role.ScaleRule;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.lazuli.fabric.scaler;
 
-import io.lazuli.fabric.deployment.RoleSpec;
-import io.lazuli.host.CopyId;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.ScaleRule;
-import io.lazuli.host.Tenancy;
+import io.lazuli.spec.instance.CopyId;
+import io.lazuli.spec.instance.Tenancy;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.ScaleRule;
 import java.util.List;
 
 /**

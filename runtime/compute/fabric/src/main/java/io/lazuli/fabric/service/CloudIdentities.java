@@ -1,10 +1,7 @@
 package io.lazuli.fabric.service;
 
 import io.lazuli.host.Identities;
-import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.StartFailure;
-import io.lazuli.host.StorageAccess;
-import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.net.tls.TlsMode;
 import io.lazuli.role.CloudService;
@@ -16,6 +13,9 @@ import io.lazuli.security.identity.ManagedIdentities;
 import io.lazuli.security.identity.ManagedIdentities.Holder;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.identity.LivingDeployments;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.StorageAccess;
+import io.lazuli.spec.instance.Tenancy;
 import java.net.URI;
 import java.util.EnumMap;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.lazuli.fabric.service;
 
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.NodeAgentProtocol;
-import io.lazuli.host.NodeReport;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.service.ClusterMembers;
+import io.lazuli.spec.agent.NodeAgentProtocol;
+import io.lazuli.spec.agent.NodeReport;
+import io.lazuli.spec.instance.InstanceSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.lazuli.fabric.service;
 
 import com.typesafe.config.Config;
-import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.RunListener;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.spec.instance.InstanceSpec;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;

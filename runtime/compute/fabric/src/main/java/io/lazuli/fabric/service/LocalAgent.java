@@ -1,6 +1,6 @@
 package io.lazuli.fabric.service;
 
-import io.lazuli.host.NodeAgentProtocol;
+import io.lazuli.spec.agent.NodeAgentProtocol;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** The actor that supervises the role instances of this node. */

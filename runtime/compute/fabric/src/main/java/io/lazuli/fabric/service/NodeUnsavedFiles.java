@@ -4,7 +4,6 @@ import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.host.HostSettings;
 import io.lazuli.host.unsaved.LossOutbox;
 import io.lazuli.host.unsaved.UnsavedFiles;
-import io.lazuli.host.unsaved.UnsavedSearch;
 import io.lazuli.host.unsaved.WriteWatch;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.service.Descriptor;
@@ -41,7 +40,7 @@ public final class NodeUnsavedFiles implements Service {
                 node.clock());
         files.reportLeftovers();
         node.provide(WriteWatch.class, files);
-        node.spawn(UnsavedSearch.responder(files), "unsaved-files");
+        node.spawn(files.responder(), "unsaved-files");
         node.repeat(new Periodic.OnEveryNode("loss-events", SEND_INTERVAL, outbox::send));
         node.onStop(StopStage.FLUSH, () -> files.flush().thenRunAsync(outbox::send, Thread::startVirtualThread)
                 .completeOnTimeout(null, FLUSH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));

@@ -1,9 +1,9 @@
 package io.lazuli.fabric.service;
 
-import io.lazuli.host.StorageAccess;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.ConnectionString;
+import io.lazuli.spec.instance.StorageAccess;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.lazuli.fabric.service;
 
 import io.lazuli.api.access.IsolationApi;
 import io.lazuli.fabric.api.FabricService;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.Route;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.List;
 import java.util.Set;
 

@@ -1,9 +1,9 @@
 package io.lazuli.fabric.service;
 
 import io.lazuli.fabric.api.Backlogs;
-import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.Clock;
 import io.lazuli.service.Hooks;
+import io.lazuli.spec.instance.Tenancy;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.partition.directory.queues.AccountRows;

@@ -1,9 +1,9 @@
 package io.lazuli.fabric.state;
 
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.Isolation;
-import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.Turns;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.Tenancy;
+import io.lazuli.spec.role.Isolation;
 import io.lazuli.storage.journal.RoleJournal;
 import io.lazuli.storage.journal.RoleJournals;
 import io.lazuli.support.link.JournalRequest;

@@ -1,7 +1,7 @@
 package io.lazuli.fabric.volume;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.VolumeMount;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.VolumeMount;
 import java.util.Optional;
 import java.util.UUID;
 

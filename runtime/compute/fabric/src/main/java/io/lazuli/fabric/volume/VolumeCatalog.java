@@ -1,6 +1,6 @@
 package io.lazuli.fabric.volume;
 
-import io.lazuli.host.InstanceKey;
+import io.lazuli.spec.instance.InstanceKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

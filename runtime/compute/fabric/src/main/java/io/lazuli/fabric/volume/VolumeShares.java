@@ -2,7 +2,7 @@ package io.lazuli.fabric.volume;
 
 import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.api.VolumeShare;
-import io.lazuli.host.InstanceKey;
+import io.lazuli.spec.instance.InstanceKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

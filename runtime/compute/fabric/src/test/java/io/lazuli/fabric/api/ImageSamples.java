@@ -1,10 +1,10 @@
 package io.lazuli.fabric.api;
 
-import io.lazuli.fabric.deployment.RoleSpec;
-import io.lazuli.host.ImageSupport;
-import io.lazuli.host.packages.InvalidPackageException;
-import io.lazuli.host.packages.PackageDescription;
 import io.lazuli.packing.image.ImageLock;
+import io.lazuli.spec.agent.ImageSupport;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.conf.PackageDescription;
+import io.lazuli.spec.role.RoleSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

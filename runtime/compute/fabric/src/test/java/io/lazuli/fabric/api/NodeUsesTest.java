@@ -3,8 +3,8 @@ package io.lazuli.fabric.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.lazuli.host.NodeUse;
 import io.lazuli.kernel.ManualClock;
+import io.lazuli.spec.agent.NodeUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -3,7 +3,7 @@ package io.lazuli.fabric.api;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectRegistry;
 import io.lazuli.fabric.project.ProjectTable;
-import io.lazuli.host.Tenancy;
+import io.lazuli.spec.instance.Tenancy;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.controller.Assignments.Assignment;
-import io.lazuli.host.CatalogId;
-import io.lazuli.host.WebCatalog;
+import io.lazuli.spec.web.CatalogId;
+import io.lazuli.spec.web.WebCatalog;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

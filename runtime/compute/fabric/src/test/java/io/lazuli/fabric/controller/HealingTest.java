@@ -8,10 +8,10 @@ import static io.lazuli.fabric.api.Samples.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.fabric.controller.ComputeNode.Presence;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.NodeReport;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.agent.NodeReport;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceState;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,14 +1,14 @@
 package io.lazuli.fabric.controller;
 
-import io.lazuli.host.PageContent;
-import io.lazuli.host.PageFile;
-import io.lazuli.host.packages.InvalidPackageException;
-import io.lazuli.host.packages.PackageDescription;
-import io.lazuli.host.packages.PackageManifest;
-import io.lazuli.host.packages.PackageSource;
-import io.lazuli.host.packages.PackageSource.Stored;
 import io.lazuli.host.packages.RolePackage;
-import io.lazuli.host.site.PathKind;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.conf.PackageDescription;
+import io.lazuli.spec.conf.PackageManifest;
+import io.lazuli.spec.packages.PackageSource;
+import io.lazuli.spec.packages.PackageSource.Stored;
+import io.lazuli.spec.packages.PageContent;
+import io.lazuli.spec.packages.PathKind;
+import io.lazuli.spec.role.PageFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,15 +1,15 @@
 package io.lazuli.fabric.controller;
 
-import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.volume.Snapshot;
 import io.lazuli.fabric.volume.SnapshotRoot;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.fabric.volume.VolumeHome;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.VolumeMount;
-import io.lazuli.host.VolumeOptions;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.VolumeMount;
+import io.lazuli.spec.role.VolumeOptions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.controller.ComputeNode.Presence;
-import io.lazuli.host.InstanceKey;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.instance.InstanceKey;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

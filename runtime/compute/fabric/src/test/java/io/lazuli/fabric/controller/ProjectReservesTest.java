@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.fabric.api.Samples;
 import io.lazuli.fabric.deployment.DeploymentEvent;
 import io.lazuli.fabric.deployment.DeploymentState;
-import io.lazuli.host.Tenancy;
+import io.lazuli.spec.instance.Tenancy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

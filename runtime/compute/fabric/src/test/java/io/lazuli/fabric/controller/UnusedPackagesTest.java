@@ -3,7 +3,7 @@ package io.lazuli.fabric.controller;
 import static io.lazuli.fabric.api.Samples.DIGEST;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lazuli.host.packages.PackageSource.Stored;
+import io.lazuli.spec.packages.PackageSource.Stored;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.fabric.api.CustomHost;
 import io.lazuli.fabric.api.Quotas;
 import io.lazuli.fabric.deployment.Footprint;
-import io.lazuli.host.Tenancy;
+import io.lazuli.spec.instance.Tenancy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -12,6 +12,7 @@ import io.lazuli.fabric.api.Samples;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.deployment.DeploymentRequest.AutoScale;
 import io.lazuli.fabric.durable.FabricDurableSerializer;
+import io.lazuli.spec.role.RoleSpec;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lazuli.host.GatewayPolicy;
-import io.lazuli.host.HttpProtocol;
-import io.lazuli.host.RequestLimits;
-import io.lazuli.host.WebOptions;
+import io.lazuli.spec.role.GatewayPolicy;
+import io.lazuli.spec.role.HttpProtocol;
+import io.lazuli.spec.role.RequestLimits;
+import io.lazuli.spec.role.WebOptions;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

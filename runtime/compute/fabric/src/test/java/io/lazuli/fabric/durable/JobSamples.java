@@ -1,18 +1,18 @@
 package io.lazuli.fabric.durable;
 
 import io.lazuli.fabric.api.JobService;
-import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.job.JobCoordinatorState;
 import io.lazuli.fabric.job.JobEvent;
 import io.lazuli.fabric.job.JobRun;
 import io.lazuli.fabric.job.ScheduleCursor;
-import io.lazuli.host.Isolation;
-import io.lazuli.host.JobOptions;
-import io.lazuli.host.LogTail;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.RoleOptions;
-import io.lazuli.host.RunResult;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.agent.LogTail;
+import io.lazuli.spec.agent.RunResult;
+import io.lazuli.spec.role.Isolation;
+import io.lazuli.spec.role.JobOptions;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.role.RoleSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

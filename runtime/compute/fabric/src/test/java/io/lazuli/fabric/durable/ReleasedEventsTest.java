@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.lazuli.fabric.account.AccountEvent;
 import io.lazuli.fabric.deployment.DeploymentEvent;
-import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.spec.role.RoleSpec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.fabric.api.DurableRecord;
-import io.lazuli.host.EntityOptions;
+import io.lazuli.spec.role.EntityOptions;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.Isolation;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.packages.PackageLimits;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.files.StoppingFile;
+import io.lazuli.spec.conf.PackageLimits;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.Isolation;
+import io.lazuli.spec.role.RoleKind;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

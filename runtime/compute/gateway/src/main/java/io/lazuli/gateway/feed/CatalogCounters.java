@@ -1,10 +1,10 @@
 package io.lazuli.gateway.feed;
 
-import io.lazuli.host.WebCatalog;
-import io.lazuli.host.publish.WebReport;
 import io.lazuli.kernel.wire.WireException;
 import io.lazuli.kernel.wire.WireLimits;
 import io.lazuli.service.Samples;
+import io.lazuli.spec.web.WebCatalog;
+import io.lazuli.spec.web.WebReport;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.serialization.SerializationExtension;

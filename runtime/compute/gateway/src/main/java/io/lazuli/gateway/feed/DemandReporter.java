@@ -2,8 +2,8 @@ package io.lazuli.gateway.feed;
 
 import io.lazuli.gateway.Gateway;
 import io.lazuli.gateway.RoleLoad;
-import io.lazuli.host.GatewayDemand;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.web.GatewayDemand;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.lazuli.gateway.feed;
 
-import io.lazuli.host.WebCatalog;
-import io.lazuli.host.WebInstance;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.web.WebCatalog;
+import io.lazuli.spec.web.WebInstance;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

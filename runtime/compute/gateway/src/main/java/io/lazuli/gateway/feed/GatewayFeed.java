@@ -3,12 +3,6 @@ package io.lazuli.gateway.feed;
 import io.lazuli.gateway.Gateway;
 import io.lazuli.gateway.RequestPage;
 import io.lazuli.gateway.visits.VisitReport;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.Route;
-import io.lazuli.host.WebInstance;
-import io.lazuli.host.WebRoleInfo;
-import io.lazuli.host.publish.WebPublisher;
-import io.lazuli.host.publish.WebReport;
 import io.lazuli.kernel.BroadcastPace;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
@@ -20,6 +14,12 @@ import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.wire.WireMessage;
 import io.lazuli.service.CloudNames;
 import io.lazuli.service.StoreVoters;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.WebInstance;
+import io.lazuli.spec.web.WebPublisherProtocol;
+import io.lazuli.spec.web.WebReport;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +43,7 @@ import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
 
 /**
- * Connects a node's gateway with the cluster: tells it what the {@link WebPublisher}s report, and tells them which stopping
+ * Connects a node's gateway with the cluster: tells it what the publishers report, and tells them which stopping
  * instances it has released. Opens its ports when it knows the routes, so that it never answers 404 for lack of knowledge.
  * Keeps nothing over a restart.
  */
@@ -74,7 +74,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
 
     private record Reported(WebReport report) implements Command {}
 
-    private record Idle(ActorRef<WebPublisher.Command> publisher, WebInstance instance) implements Command {}
+    private record Idle(ActorRef<WebPublisherProtocol.Command> publisher, WebInstance instance) implements Command {}
 
     private record Bound(Optional<Throwable> failure) implements Command {}
 
@@ -128,12 +128,12 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
         this.subscriber = context.spawn(Behaviors.<WebReport>receiveMessage(report -> {
             self.tell(new Reported(report));
             return Behaviors.same();
-        }), WebPublisher.FETCHING_GATEWAY_NAME);
+        }), WebPublisherProtocol.FETCHING_GATEWAY_NAME);
         ActorRef<Receptionist.Command> receptionist = context.getSystem().receptionist();
         receptionist.tell(Receptionist.register(SERVICE_KEY, context.getSelf()));
-        receptionist.tell(Receptionist.register(WebPublisher.GATEWAYS_KEY, subscriber));
+        receptionist.tell(Receptionist.register(WebPublisherProtocol.GATEWAYS_KEY, subscriber));
         receptionist.tell(Receptionist.subscribe(
-                WebPublisher.SERVICE_KEY, context.messageAdapter(Receptionist.Listing.class, Listed::new)));
+                WebPublisherProtocol.SERVICE_KEY, context.messageAdapter(Receptionist.Listing.class, Listed::new)));
     }
 
     @Override
@@ -144,8 +144,8 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
     private Behavior<Command> onCommand(Command command) {
         switch (command) {
             case Listed(Receptionist.Listing listing) -> {
-                reports.list(listing.getAllServiceInstances(WebPublisher.SERVICE_KEY),
-                        listing.getServiceInstances(WebPublisher.SERVICE_KEY));
+                reports.list(listing.getAllServiceInstances(WebPublisherProtocol.SERVICE_KEY),
+                        listing.getServiceInstances(WebPublisherProtocol.SERVICE_KEY));
                 reports.reachablePublishers().stream().filter(this::isUnheard).forEach(this::poll);
                 update();
             }
@@ -153,7 +153,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
             case CheckFetch check -> fetchIfDue();
             case Idle idle -> {
                 awaitedIdle.remove(idle.instance());
-                idle.publisher().tell(new WebPublisher.Release(subscriber, idle.instance().key(), idle.instance().port()));
+                idle.publisher().tell(new WebPublisherProtocol.Release(subscriber, idle.instance().key(), idle.instance().port()));
             }
             case Bound bound -> onBound(bound.failure());
             case Tick tick -> onTick();
@@ -177,7 +177,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
     }
 
     private void fetchIfDue() {
-        fetches.next(Clock.system().nanos()).ifPresent(publisher -> publisher.tell(new WebPublisher.FetchCatalog(subscriber)));
+        fetches.next(Clock.system().nanos()).ifPresent(publisher -> publisher.tell(new WebPublisherProtocol.FetchCatalog(subscriber)));
         if (!reports.pending().isEmpty()) {
             timers.startSingleTimer(CheckFetch.NOW, FETCH_CHECK_INTERVAL);
         }
@@ -197,12 +197,12 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
         listenIfInformed();
     }
 
-    private boolean isUnheard(ActorRef<WebPublisher.Command> publisher) {
+    private boolean isUnheard(ActorRef<WebPublisherProtocol.Command> publisher) {
         return reports.sequenceOf(publisher) == 0;
     }
 
-    private void poll(ActorRef<WebPublisher.Command> publisher) {
-        publisher.tell(new WebPublisher.Poll(subscriber, reports.sequenceOf(publisher)));
+    private void poll(ActorRef<WebPublisherProtocol.Command> publisher) {
+        publisher.tell(new WebPublisherProtocol.Poll(subscriber, reports.sequenceOf(publisher)));
     }
 
     private void update() {

@@ -1,9 +1,9 @@
 package io.lazuli.gateway.http;
 
-import io.lazuli.host.Route;
-import io.lazuli.host.WebInstance;
 import io.lazuli.kernel.AddressRange;
 import io.lazuli.net.listen.SandboxClients;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.WebInstance;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
 import io.netty.util.NetUtil;

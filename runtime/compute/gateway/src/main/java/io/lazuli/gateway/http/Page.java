@@ -1,6 +1,6 @@
 package io.lazuli.gateway.http;
 
-import io.lazuli.host.PageContent;
+import io.lazuli.spec.packages.PageContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;

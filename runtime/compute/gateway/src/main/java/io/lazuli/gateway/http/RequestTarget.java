@@ -1,7 +1,7 @@
 package io.lazuli.gateway.http;
 
-import io.lazuli.host.RoleNetwork;
-import io.lazuli.host.WebInstance;
+import io.lazuli.spec.instance.RoleNetwork;
+import io.lazuli.spec.web.WebInstance;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.HexFormat;

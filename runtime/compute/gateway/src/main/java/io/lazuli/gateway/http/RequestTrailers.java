@@ -1,6 +1,6 @@
 package io.lazuli.gateway.http;
 
-import io.lazuli.host.Route;
+import io.lazuli.spec.role.Route;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.lazuli.gateway.http.Page;
 import io.lazuli.gateway.http.RequestHead;
 import io.lazuli.gateway.http.RequestTarget;
 import io.lazuli.gateway.routing.RouteTable;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.web.WebRoleInfo;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Optional;
 

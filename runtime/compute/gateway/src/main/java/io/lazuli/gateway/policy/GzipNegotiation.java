@@ -1,7 +1,7 @@
 package io.lazuli.gateway.policy;
 
 import io.lazuli.gateway.http.RequestHead;
-import io.lazuli.host.site.AcceptEncoding;
+import io.lazuli.spec.web.AcceptEncoding;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponse;

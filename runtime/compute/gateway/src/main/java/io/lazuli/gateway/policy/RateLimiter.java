@@ -1,7 +1,7 @@
 package io.lazuli.gateway.policy;
 
-import io.lazuli.host.RequestLimits;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.role.RequestLimits;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;

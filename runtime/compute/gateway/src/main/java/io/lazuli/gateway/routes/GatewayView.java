@@ -1,7 +1,7 @@
 package io.lazuli.gateway.routes;
 
 import io.lazuli.gateway.feed.CloudRequestLog;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.lazuli.gateway.routing;
 
-import io.lazuli.host.Exposure;
-import io.lazuli.host.WebInstance;
+import io.lazuli.spec.web.Exposure;
+import io.lazuli.spec.web.WebInstance;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;

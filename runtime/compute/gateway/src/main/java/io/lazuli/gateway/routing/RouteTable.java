@@ -1,13 +1,14 @@
 package io.lazuli.gateway.routing;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.PublicPort;
-import io.lazuli.host.RoleNetwork;
-import io.lazuli.host.Route;
-import io.lazuli.host.WebInstance;
-import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.AddressRange;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.instance.RoleNetwork;
+import io.lazuli.spec.role.PublicPort;
+import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.WebInstance;
+import io.lazuli.spec.web.WebRoleInfo;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -164,7 +165,7 @@ public final class RouteTable {
 
     private void reserveDefaultNames(List<WebRoleInfo> infos) {
         if (entriesByHost.containsKey("*." + cloudDomain)) {
-            infos.stream().flatMap(info -> Stream.of(info.role(), WebRoleInfo.MAIN_ROLE)
+            infos.stream().flatMap(info -> Stream.of(info.role(), RoleSpec.MAIN_ROLE)
                             .map(role -> new WebRoleInfo(info.deployment(), role, List.of(), "")))
                     .flatMap(info -> Stream.of(info, info.asStaged()))
                     .forEach(info -> defaultNames.add(info.label() + "." + cloudDomain));

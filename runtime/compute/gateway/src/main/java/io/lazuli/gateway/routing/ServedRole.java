@@ -1,10 +1,10 @@
 package io.lazuli.gateway.routing;
 
-import io.lazuli.host.Exposure;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.SignInRule;
-import io.lazuli.host.WebInstance;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.role.SignInRule;
+import io.lazuli.spec.web.Exposure;
+import io.lazuli.spec.web.WebInstance;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,7 +1,7 @@
 package io.lazuli.gateway.routing;
 
 import io.lazuli.gateway.http.PrivateAnswers;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.web.WebRoleInfo;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.lazuli.gateway.routing;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.WebInstance;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.web.WebInstance;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;

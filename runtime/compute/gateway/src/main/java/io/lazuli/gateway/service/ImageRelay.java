@@ -2,15 +2,15 @@ package io.lazuli.gateway.service;
 
 import io.lazuli.gateway.GatewaySettings;
 import io.lazuli.gateway.NativeLoops;
-import io.lazuli.host.HostSettings;
-import io.lazuli.host.RelayAccess;
-import io.lazuli.host.place.PortPool;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.HostPort;
+import io.lazuli.kernel.ports.PortPool;
+import io.lazuli.kernel.ports.PortSettings;
 import io.lazuli.net.relay.PortRelay;
 import io.lazuli.net.relay.SandboxConnector;
 import io.lazuli.net.tls.CloudTls;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.spec.web.RelayAccess;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,7 +54,7 @@ public final class ImageRelay implements AutoCloseable {
         String key = HexFormat.of().toHexDigits(random.nextLong()) + HexFormat.of().toHexDigits(random.nextLong());
         loops = loops.or(() -> Optional.of(NativeLoops.create(GatewaySettings.of(node.config()).eventLoops())));
         // No pool hands out a port that has a listener, so the reservation may end then.
-        try (DatagramSocket reserved = new PortPool(HostSettings.of(node.config()).ports(), random, Runnable::run).reserve()) {
+        try (DatagramSocket reserved = new PortPool(PortSettings.of(node.config()), random, Runnable::run).reserve()) {
             int port = reserved.getLocalPort();
             PortRelay relay = PortRelay.plain("images", loops.orElseThrow(), key, tls.settings().limits(),
                     new HostPort(node.place().bindHost(), port), images);

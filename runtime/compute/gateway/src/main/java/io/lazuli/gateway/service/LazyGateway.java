@@ -2,7 +2,7 @@ package io.lazuli.gateway.service;
 
 import io.lazuli.gateway.PrivateGateway;
 import io.lazuli.gateway.PrivatePorts;
-import io.lazuli.host.Exposure;
+import io.lazuli.spec.web.Exposure;
 import io.netty.channel.Channel;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -2,9 +2,9 @@ package io.lazuli.gateway.service;
 
 import io.lazuli.gateway.GatewaySettings;
 import io.lazuli.gateway.NativeLoops;
-import io.lazuli.host.HostSettings;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.ports.PortSettings;
 import io.lazuli.net.relay.PortRelay;
 import io.lazuli.net.relay.SandboxConnector;
 import io.lazuli.net.tls.CloudTls;
@@ -29,7 +29,7 @@ public final class NodeRelay implements Service {
     @Override
     public void start(ServiceContext node) {
         RelayPort.address(node).ifPresent(address -> {
-            HostSettings.PortSettings ports = HostSettings.of(node.config()).ports();
+            PortSettings ports = PortSettings.of(node.config());
             Vertx loops = NativeLoops.create(GatewaySettings.of(node.config()).eventLoops());
             node.own(() -> NativeLoops.close(loops));
             PortRelay relay = new PortRelay("instances", loops, node.require(CloudTls.class).nodes().orElseThrow(),

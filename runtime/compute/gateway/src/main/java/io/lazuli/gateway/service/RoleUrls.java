@@ -1,9 +1,9 @@
 package io.lazuli.gateway.service;
 
 import io.lazuli.gateway.GatewayLocation;
-import io.lazuli.host.Route;
-import io.lazuli.host.WebRoleInfo;
 import io.lazuli.net.tls.TlsMode;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

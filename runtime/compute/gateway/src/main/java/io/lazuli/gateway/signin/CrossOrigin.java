@@ -1,7 +1,7 @@
 package io.lazuli.gateway.signin;
 
 import io.lazuli.gateway.http.Page;
-import io.lazuli.host.SignInRule;
+import io.lazuli.spec.role.SignInRule;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;

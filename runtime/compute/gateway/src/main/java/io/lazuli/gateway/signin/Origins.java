@@ -2,8 +2,8 @@ package io.lazuli.gateway.signin;
 
 import io.lazuli.gateway.http.RequestTarget;
 import io.lazuli.gateway.routing.RouteTable;
-import io.lazuli.host.WebRoleInfo;
 import io.lazuli.security.identity.BrowserSignIn;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.Optional;
 import java.util.Set;
 

@@ -1,8 +1,8 @@
 package io.lazuli.gateway.signin;
 
-import io.lazuli.host.SignInRule;
 import io.lazuli.security.identity.Admissions;
 import io.lazuli.security.identity.Principal;
+import io.lazuli.spec.role.SignInRule;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.Collections;

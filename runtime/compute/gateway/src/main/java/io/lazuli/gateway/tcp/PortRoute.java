@@ -1,10 +1,10 @@
 package io.lazuli.gateway.tcp;
 
 import io.lazuli.gateway.routing.RouteTable;
-import io.lazuli.host.PublicPort;
-import io.lazuli.host.WebInstance;
-import io.lazuli.host.WebRoleInfo;
 import io.lazuli.net.relay.SandboxConnector;
+import io.lazuli.spec.role.PublicPort;
+import io.lazuli.spec.web.WebInstance;
+import io.lazuli.spec.web.WebRoleInfo;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.net.InetSocketAddress;

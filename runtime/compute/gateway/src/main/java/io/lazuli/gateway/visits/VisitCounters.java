@@ -1,8 +1,8 @@
 package io.lazuli.gateway.visits;
 
-import io.lazuli.host.TrafficState;
-import io.lazuli.host.WebRoleInfo;
 import io.lazuli.service.Samples;
+import io.lazuli.spec.web.TrafficState;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

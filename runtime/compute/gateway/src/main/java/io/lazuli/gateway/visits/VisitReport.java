@@ -1,7 +1,7 @@
 package io.lazuli.gateway.visits;
 
-import io.lazuli.host.TrafficState;
 import io.lazuli.kernel.wire.WireMessage;
+import io.lazuli.spec.web.TrafficState;
 import java.util.Optional;
 
 /**

@@ -3,10 +3,10 @@ package io.lazuli.gateway.feed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.lazuli.host.WebCatalog;
-import io.lazuli.host.publish.WebPublisher;
-import io.lazuli.host.publish.WebReport;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.web.WebCatalog;
+import io.lazuli.spec.web.WebPublisherProtocol;
+import io.lazuli.spec.web.WebReport;
 import io.lazuli.testsupport.TestSeed;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ class CatalogSimulationTest {
     }
 
     private WebReport firstReport(int node) {
-        return new WebReport(TestInbox.<WebPublisher.Command>create("publisher" + random.nextLong()).getRef(),
+        return new WebReport(TestInbox.<WebPublisherProtocol.Command>create("publisher" + random.nextLong()).getRef(),
                 new NodeId("node-" + node), 1, WebCatalog.UNKNOWN, List.of());
     }
 
@@ -114,7 +114,7 @@ class CatalogSimulationTest {
     }
 
     private void list() {
-        Set<ActorRef<WebPublisher.Command>> all = published.stream().map(WebReport::publisher).collect(Collectors.toSet());
+        Set<ActorRef<WebPublisherProtocol.Command>> all = published.stream().map(WebReport::publisher).collect(Collectors.toSet());
         reports.list(all, all);
     }
 

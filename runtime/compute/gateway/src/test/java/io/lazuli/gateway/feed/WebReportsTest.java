@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.WebCatalog;
-import io.lazuli.host.WebInstance;
-import io.lazuli.host.WebRoleInfo;
-import io.lazuli.host.publish.WebPublisher;
-import io.lazuli.host.publish.WebReport;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.web.WebCatalog;
+import io.lazuli.spec.web.WebInstance;
+import io.lazuli.spec.web.WebPublisherProtocol;
+import io.lazuli.spec.web.WebReport;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -25,8 +25,8 @@ class WebReportsTest {
     private static final NodeId NODE = new NodeId("node-1");
     private static final WebCatalog CATALOG = new WebCatalog(2, 1, List.of(), Set.of());
 
-    private final ActorRef<WebPublisher.Command> first = TestInbox.<WebPublisher.Command>create("first").getRef();
-    private final ActorRef<WebPublisher.Command> second = TestInbox.<WebPublisher.Command>create("second").getRef();
+    private final ActorRef<WebPublisherProtocol.Command> first = TestInbox.<WebPublisherProtocol.Command>create("first").getRef();
+    private final ActorRef<WebPublisherProtocol.Command> second = TestInbox.<WebPublisherProtocol.Command>create("second").getRef();
     private final WebReports reports = new WebReports();
 
     @BeforeEach
@@ -75,7 +75,7 @@ class WebReportsTest {
         return reports.instances().stream().map(instance -> instance.key().toString()).toList();
     }
 
-    private static WebReport report(ActorRef<WebPublisher.Command> publisher, long sequence, WebCatalog catalog, String... keys) {
+    private static WebReport report(ActorRef<WebPublisherProtocol.Command> publisher, long sequence, WebCatalog catalog, String... keys) {
         return new WebReport(publisher, NODE, sequence, catalog, Stream.of(keys)
                 .map(key -> new WebInstance(InstanceKey.parse(key), "127.0.0.1", 20_000, InstanceState.READY, "")).toList());
     }

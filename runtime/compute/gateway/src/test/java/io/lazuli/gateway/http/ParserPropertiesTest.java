@@ -3,10 +3,10 @@ package io.lazuli.gateway.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.WebInstance;
 import io.lazuli.kernel.AddressRange;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.web.WebInstance;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,9 +3,9 @@ package io.lazuli.gateway.policy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.lazuli.host.GatewayPolicy;
-import io.lazuli.host.RequestLimits;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.role.GatewayPolicy;
+import io.lazuli.spec.role.RequestLimits;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.Route;
-import io.lazuli.host.WebInstance;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.WebInstance;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

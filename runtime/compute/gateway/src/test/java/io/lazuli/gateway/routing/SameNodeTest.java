@@ -2,10 +2,10 @@ package io.lazuli.gateway.routing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.WebInstance;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.web.WebInstance;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.Route;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -3,9 +3,9 @@ package io.lazuli.gateway.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.gateway.GatewayLocation;
-import io.lazuli.host.Route;
-import io.lazuli.host.WebRoleInfo;
 import io.lazuli.net.tls.TlsMode;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

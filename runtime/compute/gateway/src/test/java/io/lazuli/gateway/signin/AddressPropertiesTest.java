@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.gateway.http.RequestTarget;
 import io.lazuli.gateway.routing.RouteTable;
-import io.lazuli.host.SignInRule;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.role.SignInRule;
+import io.lazuli.spec.web.WebRoleInfo;
 import io.lazuli.testsupport.TestSeed;
 import java.net.URI;
 import java.util.List;

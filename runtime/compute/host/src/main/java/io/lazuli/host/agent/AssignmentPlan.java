@@ -1,9 +1,9 @@
 package io.lazuli.host.agent;
 
-import io.lazuli.host.CopyId;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.Tenancy;
+import io.lazuli.spec.instance.CopyId;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.Tenancy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

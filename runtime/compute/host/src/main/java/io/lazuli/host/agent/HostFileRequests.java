@@ -1,10 +1,10 @@
 package io.lazuli.host.agent;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.NodeAgentProtocol;
-import io.lazuli.host.NodeAgentProtocol.ReadLog;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.place.NameFiles;
+import io.lazuli.spec.agent.NodeAgentProtocol;
+import io.lazuli.spec.agent.NodeAgentProtocol.ReadLog;
+import io.lazuli.spec.instance.InstanceKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.Executor;

@@ -1,6 +1,5 @@
 package io.lazuli.host.agent;
 
-import io.lazuli.host.NodeAgentProtocol.LocalCommand;
 import io.lazuli.host.ProjectResources;
 import io.lazuli.host.RoleEnvironment;
 import io.lazuli.host.container.Containers;
@@ -9,6 +8,7 @@ import io.lazuli.host.network.SandboxNetworks;
 import io.lazuli.host.program.ProgramVolumes;
 import io.lazuli.host.room.NodeResources;
 import io.lazuli.host.sandbox.Sandboxes;
+import io.lazuli.spec.agent.NodeAgentProtocol.LocalCommand;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** The parts of a node's agent that also serve code which belongs to no role. All are thread-safe. */

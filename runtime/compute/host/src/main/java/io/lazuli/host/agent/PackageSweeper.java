@@ -1,8 +1,8 @@
 package io.lazuli.host.agent;
 
-import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.disk.DiskNeeds;
 import io.lazuli.host.packages.PackageCache;
+import io.lazuli.spec.instance.InstanceSpec;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.lazuli.host.agent;
 
-import io.lazuli.host.NodeAgentProtocol.Command;
-import io.lazuli.host.NodeAgentProtocol.LocalCommand;
-import io.lazuli.host.NodeReport;
+import io.lazuli.spec.agent.NodeAgentProtocol.Command;
+import io.lazuli.spec.agent.NodeAgentProtocol.LocalCommand;
+import io.lazuli.spec.agent.NodeReport;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;

@@ -1,14 +1,14 @@
 package io.lazuli.host.agent;
 
-import io.lazuli.host.CopyId;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.Isolation;
-import io.lazuli.host.NodeAgentProtocol.Command;
-import io.lazuli.host.NodeAgentProtocol.LocalCommand;
-import io.lazuli.host.NodeAgentProtocol.PeerInfo;
-import io.lazuli.host.SecretRef;
-import io.lazuli.host.Tenancy;
 import io.lazuli.host.process.RoleHost;
+import io.lazuli.spec.agent.NodeAgentProtocol.Command;
+import io.lazuli.spec.agent.NodeAgentProtocol.LocalCommand;
+import io.lazuli.spec.agent.NodeAgentProtocol.PeerInfo;
+import io.lazuli.spec.instance.CopyId;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.Tenancy;
+import io.lazuli.spec.role.Isolation;
+import io.lazuli.spec.role.SecretRef;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.lazuli.host.agent;
 
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.InstanceStatus;
-import io.lazuli.host.WebInstance;
 import io.lazuli.host.instance.RoleInstance;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.instance.InstanceStatus;
+import io.lazuli.spec.web.WebInstance;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** A copy of an instance that a {@link NodeAgent} has started, with its supervisor and what that has last said. */

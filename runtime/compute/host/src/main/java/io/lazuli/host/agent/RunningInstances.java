@@ -1,15 +1,16 @@
 package io.lazuli.host.agent;
 
-import io.lazuli.host.CopyId;
-import io.lazuli.host.DrainTimes;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.InstanceStatus;
-import io.lazuli.host.NodeAgentProtocol.Command;
-import io.lazuli.host.NodeAgentProtocol.LocalCommand;
 import io.lazuli.host.instance.RoleInstance;
 import io.lazuli.host.publish.WebPublisher;
 import io.lazuli.kernel.Clock;
+import io.lazuli.spec.agent.NodeAgentProtocol.Command;
+import io.lazuli.spec.agent.NodeAgentProtocol.LocalCommand;
+import io.lazuli.spec.instance.CopyId;
+import io.lazuli.spec.instance.DrainTimes;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.instance.InstanceStatus;
+import io.lazuli.spec.web.WebPublisherProtocol;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +33,7 @@ final class RunningInstances {
     private final ActorContext<Command> agent;
     private final RoleInstance.Surroundings surroundings;
     private final RoleHosts roleHosts;
-    private final ActorRef<WebPublisher.Command> publisher;
+    private final ActorRef<WebPublisherProtocol.Command> publisher;
     private final Runnable onChange;
     private final int maxInstances;
     private final ActorRef<RoleInstance.Event> instanceEvents;
@@ -42,7 +43,7 @@ final class RunningInstances {
 
     /** @param onChange schedules a report, and must not call this object */
     RunningInstances(ActorContext<Command> agent, RoleInstance.Surroundings surroundings, RoleHosts roleHosts,
-            ActorRef<WebPublisher.Command> publisher, Runnable onChange) {
+            ActorRef<WebPublisherProtocol.Command> publisher, Runnable onChange) {
         this.agent = agent;
         this.surroundings = surroundings;
         this.roleHosts = roleHosts;

@@ -1,15 +1,15 @@
 package io.lazuli.host.agent;
 
-import io.lazuli.host.NodeAgentProtocol;
-import io.lazuli.host.NodeAgentProtocol.Command;
-import io.lazuli.host.NodeAgentProtocol.LocalCommand;
-import io.lazuli.host.NodeReport;
 import io.lazuli.host.code.Errors;
 import io.lazuli.host.container.Containers;
 import io.lazuli.host.sandbox.Sandboxes;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.spec.agent.NodeAgentProtocol;
+import io.lazuli.spec.agent.NodeAgentProtocol.Command;
+import io.lazuli.spec.agent.NodeAgentProtocol.LocalCommand;
+import io.lazuli.spec.agent.NodeReport;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;

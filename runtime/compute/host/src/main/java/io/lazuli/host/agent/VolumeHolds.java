@@ -1,12 +1,12 @@
 package io.lazuli.host.agent;
 
-import io.lazuli.host.CopyId;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.InstanceStatus;
-import io.lazuli.host.WebInstance;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.host.volume.InstanceVolumes.Obstacle;
+import io.lazuli.spec.instance.CopyId;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.instance.InstanceStatus;
+import io.lazuli.spec.web.WebInstance;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

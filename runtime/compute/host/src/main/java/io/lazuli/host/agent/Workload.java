@@ -1,7 +1,7 @@
 package io.lazuli.host.agent;
 
-import io.lazuli.host.CopyId;
-import io.lazuli.host.InstanceSpec;
+import io.lazuli.spec.instance.CopyId;
+import io.lazuli.spec.instance.InstanceSpec;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;

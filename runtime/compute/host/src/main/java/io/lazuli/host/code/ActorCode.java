@@ -1,9 +1,9 @@
 package io.lazuli.host.code;
 
-import io.lazuli.host.Exits;
 import io.lazuli.host.link.Link;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.role.ActorRole;
+import io.lazuli.spec.agent.Exits;
 import io.lazuli.support.entity.Commands;
 import io.lazuli.support.entity.Mailbox;
 import io.lazuli.support.link.CopyRequest;

@@ -1,6 +1,6 @@
 package io.lazuli.host.code;
 
-import io.lazuli.host.Exits;
+import io.lazuli.spec.agent.Exits;
 
 /** What an instance's supervisor hears of the code of one run, wherever it runs. */
 public sealed interface CodeEvent {

@@ -1,7 +1,7 @@
 package io.lazuli.host.code;
 
-import io.lazuli.host.WorkflowAccess;
 import io.lazuli.host.link.LinkAddress;
+import io.lazuli.spec.instance.WorkflowAccess;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,13 +1,13 @@
 package io.lazuli.host.code;
 
 import com.sun.net.httpserver.HttpHandler;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.StorageAccess;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.InstanceLogger;
 import io.lazuli.host.queue.QueueClient;
 import io.lazuli.role.WorkerRole;
 import io.lazuli.role.WorkflowRole;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.StorageAccess;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;

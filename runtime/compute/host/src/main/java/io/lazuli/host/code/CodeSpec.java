@@ -1,9 +1,5 @@
 package io.lazuli.host.code;
 
-import io.lazuli.host.DatabaseVariables;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.RoleOptions;
 import io.lazuli.host.identity.RunIdentity;
 import io.lazuli.host.log.Mask;
 import io.lazuli.host.network.NetworkNamespace;
@@ -13,6 +9,10 @@ import io.lazuli.host.sandbox.Sandbox;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.config.Secrets;
 import io.lazuli.net.listen.LoopbackPort;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.DatabaseVariables;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleOptions;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param memoryMib the role's {@code memory}
  * @param arguments of a job
  * @param grant its secrets and the variables of its databases are added to the settings
- * @param besideInstance of a job, as in {@link io.lazuli.host.JobProtocol.Order}
+ * @param besideInstance of a job, as in {@link io.lazuli.spec.agent.JobProtocol.Order}
  */
 public record CodeSpec(
         InstanceKey key, long generation, long run, RoleKind kind, String roleClass, Map<String, String> settings,

@@ -1,13 +1,13 @@
 package io.lazuli.host.code;
 
-import io.lazuli.host.DatabaseAccess;
-import io.lazuli.host.StorageAccess;
 import io.lazuli.host.container.ContainerFiles;
 import io.lazuli.host.container.Containers;
 import io.lazuli.host.identity.RunIdentity;
 import io.lazuli.host.log.Mask;
 import io.lazuli.host.network.OwnNetwork;
 import io.lazuli.host.sandbox.Sandboxes;
+import io.lazuli.spec.instance.StorageAccess;
+import io.lazuli.spec.role.DatabaseAccess;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

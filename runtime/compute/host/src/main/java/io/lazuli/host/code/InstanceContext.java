@@ -1,7 +1,5 @@
 package io.lazuli.host.code;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.RoleKind;
 import io.lazuli.host.identity.LinkedTokens;
 import io.lazuli.host.log.CurrentRequest;
 import io.lazuli.host.log.InstanceLog;
@@ -15,6 +13,8 @@ import io.lazuli.role.RoleDatabase;
 import io.lazuli.role.RoleQueue;
 import io.lazuli.role.WorkflowRef;
 import io.lazuli.role.WorkflowRole;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.RoleKind;
 import io.lazuli.support.database.JdbcDatabase;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,11 +2,11 @@ package io.lazuli.host.code;
 
 import io.lazuli.host.link.LinkClient;
 import io.lazuli.host.log.InstanceLog;
-import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.RoleClassLoader;
-import io.lazuli.host.packages.RoleManifest;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.packing.input.StoredInput;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.role.RoleManifest;
 import io.lazuli.support.entity.EntityClient;
 import io.lazuli.support.json.Json;
 import io.lazuli.support.workflow.WorkflowClient;

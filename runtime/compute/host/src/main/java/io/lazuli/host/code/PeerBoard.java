@@ -1,8 +1,8 @@
 package io.lazuli.host.code;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.NodeAgentProtocol.PeerInfo;
 import io.lazuli.role.RoleContext.Peer;
+import io.lazuli.spec.agent.NodeAgentProtocol.PeerInfo;
+import io.lazuli.spec.instance.InstanceKey;
 import java.util.List;
 
 /** The instances of the cloud as this process last heard of them; written by one, read by any thread of role code. */

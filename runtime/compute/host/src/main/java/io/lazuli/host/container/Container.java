@@ -2,8 +2,6 @@ package io.lazuli.host.container;
 
 import static io.lazuli.host.container.ContainerShell.quote;
 
-import io.lazuli.host.ImageOptions;
-import io.lazuli.host.InstanceKey;
 import io.lazuli.host.OomScore;
 import io.lazuli.host.SandboxLimits;
 import io.lazuli.host.StartFailure;
@@ -13,6 +11,8 @@ import io.lazuli.host.image.UnpackedImage;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.host.session.OpenSession;
 import io.lazuli.host.session.SessionEntry;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.ImageOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

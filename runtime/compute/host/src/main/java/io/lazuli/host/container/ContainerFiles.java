@@ -2,13 +2,13 @@ package io.lazuli.host.container;
 
 import static io.lazuli.host.container.ContainerShell.quote;
 
-import io.lazuli.host.ImageOptions;
-import io.lazuli.host.InstanceKey;
 import io.lazuli.host.StartFailure;
-import io.lazuli.host.VolumeMount;
 import io.lazuli.host.ids.IdSpace;
 import io.lazuli.host.image.UnpackedImage;
 import io.lazuli.net.client.TrustFiles;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.ImageOptions;
+import io.lazuli.spec.role.VolumeMount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

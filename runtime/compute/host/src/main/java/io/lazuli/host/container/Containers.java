@@ -1,14 +1,14 @@
 package io.lazuli.host.container;
 
-import io.lazuli.host.ImageOptions;
-import io.lazuli.host.ImageSupport;
-import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.StartFailure;
-import io.lazuli.host.WebCatalog;
 import io.lazuli.host.ids.IdSpace;
 import io.lazuli.host.image.ImageLayers;
 import io.lazuli.host.image.UnpackedImage;
 import io.lazuli.kernel.ids.SystemTool;
+import io.lazuli.spec.agent.ImageSupport;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.ImageOptions;
+import io.lazuli.spec.web.WebCatalog;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.lazuli.host.container;
 
-import io.lazuli.host.ImageHealth;
-import io.lazuli.host.ImageProcess;
-import io.lazuli.host.RoleOptions;
 import io.lazuli.host.StartFailure;
-import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.packing.image.ImageConfig;
+import io.lazuli.spec.conf.ProgramCommand;
+import io.lazuli.spec.role.ImageHealth;
+import io.lazuli.spec.role.ImageProcess;
+import io.lazuli.spec.role.RoleOptions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,18 +1,18 @@
 package io.lazuli.host.disk;
 
-import io.lazuli.host.CopyId;
 import io.lazuli.host.FilledDisk;
 import io.lazuli.host.HostSettings;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.InstanceStatus;
-import io.lazuli.host.NodeAgentProtocol.Command;
-import io.lazuli.host.NodeAgentProtocol.LocalCommand;
 import io.lazuli.host.job.NodeJobs;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.agent.NodeAgentProtocol.Command;
+import io.lazuli.spec.agent.NodeAgentProtocol.LocalCommand;
+import io.lazuli.spec.instance.CopyId;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.instance.InstanceStatus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

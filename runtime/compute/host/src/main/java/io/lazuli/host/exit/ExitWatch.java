@@ -1,8 +1,8 @@
 package io.lazuli.host.exit;
 
-import io.lazuli.host.Exits;
 import io.lazuli.host.packages.CodeRun;
 import io.lazuli.host.packages.RoleClassLoader;
+import io.lazuli.spec.agent.Exits;
 import java.lang.StackWalker.Option;
 import java.lang.StackWalker.StackFrame;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.lazuli.host.identity;
 
-import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.ProjectResources;
 import io.lazuli.host.link.Link;
 import io.lazuli.host.link.NodeServices;
 import io.lazuli.security.identity.Audiences;
+import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.support.link.Endpoint;
 import io.lazuli.support.link.Reply;
 import io.lazuli.support.link.TokenRequest;

@@ -1,7 +1,7 @@
 package io.lazuli.host.identity;
 
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.packages.IdentityVariables;
+import io.lazuli.spec.conf.IdentityVariables;
+import io.lazuli.spec.instance.InstanceSpec;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.HashMap;

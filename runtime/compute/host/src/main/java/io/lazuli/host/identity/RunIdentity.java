@@ -1,7 +1,7 @@
 package io.lazuli.host.identity;
 
-import io.lazuli.host.packages.IdentityVariables;
 import io.lazuli.role.CloudService;
+import io.lazuli.spec.conf.IdentityVariables;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -2,13 +2,13 @@ package io.lazuli.host.image;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.lazuli.host.InstanceKey;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.ids.IdSpace;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.ids.SystemTool;
 import io.lazuli.packing.image.Blob;
 import io.lazuli.packing.image.PlatformImage;
+import io.lazuli.spec.instance.InstanceKey;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,13 +1,7 @@
 package io.lazuli.host.instance;
 
-import io.lazuli.host.DatabaseAccess;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.Isolation;
-import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.ProjectResources;
 import io.lazuli.host.StartFailure;
-import io.lazuli.host.StorageAccess;
-import io.lazuli.host.Tenancy;
 import io.lazuli.host.code.Grant;
 import io.lazuli.host.container.Containers;
 import io.lazuli.host.identity.Pass;
@@ -18,6 +12,12 @@ import io.lazuli.host.network.SandboxNetworks;
 import io.lazuli.host.place.NameFiles;
 import io.lazuli.host.sandbox.Sandboxes;
 import io.lazuli.role.CloudService;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.StorageAccess;
+import io.lazuli.spec.instance.Tenancy;
+import io.lazuli.spec.role.DatabaseAccess;
+import io.lazuli.spec.role.Isolation;
+import io.lazuli.spec.role.NetworkOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

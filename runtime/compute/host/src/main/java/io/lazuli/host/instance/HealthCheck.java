@@ -1,9 +1,9 @@
 package io.lazuli.host.instance;
 
-import io.lazuli.host.HealthStatuses;
-import io.lazuli.host.RoleOptions;
-import io.lazuli.host.WebOptions;
 import io.lazuli.host.instance.HealthProbe.Result;
+import io.lazuli.spec.role.HealthStatuses;
+import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.role.WebOptions;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.SocketTimeoutException;

@@ -1,8 +1,8 @@
 package io.lazuli.host.instance;
 
-import io.lazuli.host.RoleKind;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.code.CodeSpec;
+import io.lazuli.spec.role.RoleKind;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.lazuli.host.instance;
 
 import io.lazuli.host.HostSettings.RestartSettings;
-import io.lazuli.host.InstanceState;
 import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.spec.instance.InstanceState;
 import java.util.List;
 
 /**

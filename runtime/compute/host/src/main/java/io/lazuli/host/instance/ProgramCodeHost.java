@@ -1,7 +1,6 @@
 package io.lazuli.host.instance;
 
 import io.lazuli.host.RoleEnvironment;
-import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeEvent;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.container.ContainerHealth;
@@ -11,6 +10,7 @@ import io.lazuli.host.program.ProgramRun;
 import io.lazuli.host.program.RunVolumes;
 import io.lazuli.host.room.NodeResources;
 import io.lazuli.host.session.SessionMode;
+import io.lazuli.spec.instance.StorageAccess;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;

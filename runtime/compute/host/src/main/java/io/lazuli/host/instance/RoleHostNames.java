@@ -1,11 +1,11 @@
 package io.lazuli.host.instance;
 
 import com.typesafe.config.Config;
-import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.PrivateName;
-import io.lazuli.host.Route;
-import io.lazuli.host.WebCatalog;
-import io.lazuli.host.WebRoleInfo;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.WebCatalog;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;

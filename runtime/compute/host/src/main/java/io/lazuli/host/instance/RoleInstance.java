@@ -1,15 +1,9 @@
 package io.lazuli.host.instance;
 
 import io.lazuli.host.HostSettings;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.InstanceStatus;
-import io.lazuli.host.Isolation;
 import io.lazuli.host.PauseCredit;
-import io.lazuli.host.RoleKind;
 import io.lazuli.host.RunListener;
 import io.lazuli.host.StartFailure;
-import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeEvent;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.code.CodeRunner;
@@ -32,6 +26,12 @@ import io.lazuli.host.session.SessionMode;
 import io.lazuli.host.session.SessionRegistry;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.instance.InstanceStatus;
+import io.lazuli.spec.instance.StorageAccess;
+import io.lazuli.spec.role.Isolation;
+import io.lazuli.spec.role.RoleKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.lazuli.host.instance;
 
 import io.lazuli.host.Countdown;
 import io.lazuli.host.HostSettings.HealthSettings;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.RoleOptions;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleOptions;
 import java.util.List;
 
 /**

@@ -1,16 +1,16 @@
 package io.lazuli.host.job;
 
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.JobProtocol;
-import io.lazuli.host.JobProtocol.Order;
-import io.lazuli.host.JobProtocol.ReadRunLog;
-import io.lazuli.host.JobProtocol.RunReport;
-import io.lazuli.host.JobProtocol.RunStatus;
-import io.lazuli.host.JobProtocol.Sync;
-import io.lazuli.host.RunResult;
-import io.lazuli.host.RunResult.State;
 import io.lazuli.host.instance.RoleInstance;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.agent.JobProtocol;
+import io.lazuli.spec.agent.JobProtocol.Order;
+import io.lazuli.spec.agent.JobProtocol.ReadRunLog;
+import io.lazuli.spec.agent.JobProtocol.RunReport;
+import io.lazuli.spec.agent.JobProtocol.RunStatus;
+import io.lazuli.spec.agent.JobProtocol.Sync;
+import io.lazuli.spec.agent.RunResult;
+import io.lazuli.spec.agent.RunResult.State;
+import io.lazuli.spec.instance.InstanceSpec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.lazuli.host.job;
 
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.JobProtocol;
-import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.instance.RoleInstance;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.agent.JobProtocol;
+import io.lazuli.spec.agent.NodeAgentProtocol;
+import io.lazuli.spec.instance.InstanceSpec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.lazuli.host.job;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.Isolation;
-import io.lazuli.host.LogTail;
-import io.lazuli.host.NodeAgentProtocol.LogPage;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.spec.agent.LogTail;
+import io.lazuli.spec.agent.NodeAgentProtocol.LogPage;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.Isolation;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package io.lazuli.host.link;
 
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.Isolation;
 import io.lazuli.net.listen.BlockingListeners;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.Isolation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;

@@ -1,7 +1,7 @@
 package io.lazuli.host.link;
 
-import io.lazuli.host.CallableRole;
-import io.lazuli.host.InstanceSpec;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.web.CallableRole;
 import io.lazuli.support.link.Endpoint;
 import io.lazuli.support.link.Request;
 import io.lazuli.support.link.RequestException;

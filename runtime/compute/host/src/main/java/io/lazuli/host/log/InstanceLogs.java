@@ -1,9 +1,9 @@
 package io.lazuli.host.log;
 
-import static io.lazuli.host.InstanceKey.checkedName;
+import static io.lazuli.spec.instance.InstanceKey.checkedName;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.NodeAgentProtocol.LogPage;
+import io.lazuli.spec.agent.NodeAgentProtocol.LogPage;
+import io.lazuli.spec.instance.InstanceKey;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.lazuli.host.network;
 
-import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.kernel.HostPort;
+import io.lazuli.spec.instance.InstanceSpec;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;

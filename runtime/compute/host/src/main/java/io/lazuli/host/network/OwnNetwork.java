@@ -1,9 +1,9 @@
 package io.lazuli.host.network;
 
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.NetworkOptions;
-import io.lazuli.host.StorageAccess;
 import io.lazuli.kernel.HostPort;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.StorageAccess;
+import io.lazuli.spec.role.NetworkOptions;
 import java.io.IOException;
 import java.net.URL;
 import java.util.regex.Pattern;

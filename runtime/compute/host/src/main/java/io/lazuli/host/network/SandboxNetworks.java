@@ -1,12 +1,12 @@
 package io.lazuli.host.network;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.RelayAccess;
-import io.lazuli.host.Tenancy;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.host.network.NoNetworks;
 import io.lazuli.kernel.HostPort;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.Tenancy;
+import io.lazuli.spec.web.RelayAccess;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;

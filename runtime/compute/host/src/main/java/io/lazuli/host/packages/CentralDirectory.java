@@ -1,6 +1,8 @@
 package io.lazuli.host.packages;
 
 import io.lazuli.packing.ZipDirectory;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.conf.PackageLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,6 +1,6 @@
 package io.lazuli.host.packages;
 
-import io.lazuli.host.InstanceKey;
+import io.lazuli.spec.instance.InstanceKey;
 
 /**
  * One run of an instance's code.

@@ -1,6 +1,7 @@
 package io.lazuli.host.packages;
 
-import io.lazuli.host.packages.InvalidPackageException.Code;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.conf.InvalidPackageException.Code;
 import java.io.IOException;
 import java.util.jar.JarFile;
 

@@ -1,6 +1,7 @@
 package io.lazuli.host.packages;
 
-import io.lazuli.host.RoleOptions;
+import io.lazuli.spec.conf.ProgramCommand;
+import io.lazuli.spec.role.RoleOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

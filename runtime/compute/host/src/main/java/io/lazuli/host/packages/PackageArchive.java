@@ -1,6 +1,5 @@
 package io.lazuli.host.packages;
 
-import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.kernel.config.TextEncoding;
 import io.lazuli.packing.JavaArchive;
 import io.lazuli.packing.PackedZip;
@@ -10,6 +9,9 @@ import io.lazuli.packing.ProcfileRules;
 import io.lazuli.packing.Tree;
 import io.lazuli.packing.ZipModes;
 import io.lazuli.packing.input.ListingPool;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.conf.InvalidPackageException.Code;
+import io.lazuli.spec.conf.PackageLimits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,8 +1,9 @@
 package io.lazuli.host.packages;
 
-import io.lazuli.host.PackageFetcher;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.FileDigest;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.packages.PackageFetcher;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;

@@ -3,6 +3,8 @@ package io.lazuli.host.packages;
 import io.lazuli.packing.Links;
 import io.lazuli.packing.PackedZip;
 import io.lazuli.packing.ZipModes;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.conf.MountedFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -21,7 +23,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -92,7 +93,7 @@ public final class PackageFiles {
                     Files.setPosixFilePermissions(file, !folder || modes.isExecutable(name) ? EXECUTABLE : PLAIN);
                     Files.setLastModifiedTime(file, folder ? stored : entry.getLastModifiedTime());
                     if (modes.isLink(name)) {
-                        links.add(String.join("/", namesIn(name)));
+                        links.add(String.join("/", MountedFiles.namesIn(name)));
                     }
                 }
             }
@@ -108,7 +109,7 @@ public final class PackageFiles {
             boolean folder = PackedZip.isPacked(zip);
             for (ZipEntry entry : PackageArchive.entries(zip)) {
                 if (!entry.isDirectory() && wanted.test(entry.getName())) {
-                    stamps.put(String.join("/", namesIn(entry.getName())),
+                    stamps.put(String.join("/", MountedFiles.namesIn(entry.getName())),
                             new Stamp(entry.getSize(), (folder ? stored : entry.getLastModifiedTime()).to(TimeUnit.SECONDS)));
                 }
             }
@@ -178,7 +179,7 @@ public final class PackageFiles {
     /** As {@link Path#resolve(String)}, but always in UTF-8. Under LANG=C only a URI can give a path bytes beyond ASCII. */
     public static Path resolve(Path directory, String path) {
         Path resolved = path.startsWith("/") ? Path.of("/") : directory;
-        for (String name : namesIn(path)) {
+        for (String name : MountedFiles.namesIn(path)) {
             if (name.chars().allMatch(c -> c < 0x80)) {
                 resolved = resolved.resolve(name);
             } else {
@@ -195,12 +196,8 @@ public final class PackageFiles {
         }
     }
 
-    static List<String> namesIn(String path) {
-        return Stream.of(path.split("/", -1)).filter(name -> !name.isEmpty() && !name.equals(".")).toList();
-    }
-
     private static Path targetOf(String text) {
-        return namesIn(text).isEmpty() ? Path.of(".") : resolve(Path.of(""), text);
+        return MountedFiles.namesIn(text).isEmpty() ? Path.of(".") : resolve(Path.of(""), text);
     }
 
     private static String textOf(InputStream source) throws IOException {

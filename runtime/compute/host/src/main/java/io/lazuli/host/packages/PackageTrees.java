@@ -1,6 +1,7 @@
 package io.lazuli.host.packages;
 
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.spec.conf.InvalidPackageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,15 @@
 package io.lazuli.host.packages;
 
-import io.lazuli.host.ProgramSearch.Need;
-import io.lazuli.host.ProgramSearch.Needs;
-import io.lazuli.host.ProgramSearch.Program;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.ProcfileRules;
 import io.lazuli.packing.ProfileWrapper;
 import io.lazuli.packing.input.StoredInput;
+import io.lazuli.spec.agent.ProgramSearch.Need;
+import io.lazuli.spec.agent.ProgramSearch.Needs;
+import io.lazuli.spec.agent.ProgramSearch.Program;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.conf.MountedFiles;
+import io.lazuli.spec.conf.ProgramCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -87,6 +90,6 @@ public final class ProgramNeeds {
     }
 
     private static String entryOf(String path) {
-        return String.join("/", PackageFiles.namesIn(path));
+        return String.join("/", MountedFiles.namesIn(path));
     }
 }

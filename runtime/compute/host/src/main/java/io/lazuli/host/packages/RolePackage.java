@@ -1,13 +1,6 @@
 package io.lazuli.host.packages;
 
 import com.sun.net.httpserver.HttpHandler;
-import io.lazuli.host.GatewayPolicy;
-import io.lazuli.host.Isolation;
-import io.lazuli.host.PageContent;
-import io.lazuli.host.PageFile;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.WebRoleInfo;
-import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.host.site.PackagePages;
 import io.lazuli.host.site.ZipSource;
 import io.lazuli.kernel.files.DurableFiles;
@@ -26,6 +19,20 @@ import io.lazuli.role.QueueRole;
 import io.lazuli.role.Role;
 import io.lazuli.role.WorkerRole;
 import io.lazuli.role.WorkflowRole;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.conf.InvalidPackageException.Code;
+import io.lazuli.spec.conf.MountedFiles;
+import io.lazuli.spec.conf.PackageDescription;
+import io.lazuli.spec.conf.PackageManifest;
+import io.lazuli.spec.conf.ProgramVariables;
+import io.lazuli.spec.conf.ServiceConf;
+import io.lazuli.spec.packages.PageContent;
+import io.lazuli.spec.role.GatewayPolicy;
+import io.lazuli.spec.role.Isolation;
+import io.lazuli.spec.role.PageFile;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleManifest;
+import io.lazuli.spec.role.RoleSpec;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
@@ -46,8 +53,6 @@ import java.util.zip.ZipFile;
  * the package runs. It blocks (files), and leaves nothing behind.
  */
 public final class RolePackage {
-
-    static final String SERVICES_PATH = "META-INF/services/" + Role.class.getName();
 
     private RolePackage() {}
 
@@ -82,7 +87,7 @@ public final class RolePackage {
                 ListingPool.charge(libraryBytes);
                 checkIsJar(library);
             }
-            checkClasses(manifest, offeredClasses(archive.text(SERVICES_PATH)), new RoleJars(jar, libraries));
+            checkClasses(manifest, offeredClasses(archive.text(ServiceConf.SERVICES_PATH)), new RoleJars(jar, libraries));
             return manifest;
         } catch (PackingException e) {
             throw refusal(e);
@@ -117,7 +122,7 @@ public final class RolePackage {
         }
         if (role.isolation() == Isolation.PROCESS) {
             if (!role.options().web().runsWar() && !role.options().hasImage()) {
-                ProgramCommand.check(role, archive);
+                ProgramCheck.check(role, archive);
             }
             ProgramVariables.check(role, role.settings());
         }
@@ -161,7 +166,7 @@ public final class RolePackage {
     private static PackageDescription describe(PackageArchive archive)
             throws IOException, InvalidPackageException, PackingException {
         Optional<Tree> folder = archive.readFolder();
-        List<String> offered = offeredClasses(archive.text(SERVICES_PATH));
+        List<String> offered = offeredClasses(archive.text(ServiceConf.SERVICES_PATH));
         boolean executable = archive.mainClass().isPresent() && offered.isEmpty();
         boolean war = !executable && offered.isEmpty() && archive.isWar();
         return new PackageDescription(
@@ -179,7 +184,7 @@ public final class RolePackage {
             }
         }
         if (executable) {
-            return "roles." + WebRoleInfo.MAIN_ROLE + ".kind = web";
+            return "roles." + RoleSpec.MAIN_ROLE + ".kind = web";
         }
         if (archive.isWar()) {
             return archive.text(JavaArchive.WAR_SERVICE_CONF).orElse(RoleFinder.WAR_ROLES);
@@ -196,7 +201,7 @@ public final class RolePackage {
             throws IOException, InvalidPackageException {
         try (InspectingClassLoader loader = new InspectingClassLoader(jars)) {
             for (String name : offered) {
-                load(loader, name, SERVICES_PATH);
+                load(loader, name, ServiceConf.SERVICES_PATH);
             }
             for (RoleManifest role : manifest.roles()) {
                 if (role.isolation() != Isolation.PROCESS && !role.options().web().servesSite()) {
@@ -231,10 +236,10 @@ public final class RolePackage {
                     + role.kind().name().toLowerCase(Locale.ROOT) + "' asks for");
         }
         if (role.kind() == RoleKind.ENTITY) {
-            EntityConf.checkCommands(role, type);
+            RoleClassCheck.checkCommands(role, type);
         }
         if (role.kind() == RoleKind.WORKFLOW) {
-            WorkflowConf.checkTypes(role, type);
+            RoleClassCheck.checkTypes(role, type);
         }
         if (role.options().heartbeatTimeoutMillis() > 0 && !Role.class.isAssignableFrom(type)) {
             throw new InvalidPackageException(Code.WRONG_KIND, who + " has no context to give a 'heartbeat' to; implement WebRole");

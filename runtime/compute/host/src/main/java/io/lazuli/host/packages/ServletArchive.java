@@ -1,6 +1,7 @@
 package io.lazuli.host.packages;
 
 import io.lazuli.security.SigningKey;
+import io.lazuli.spec.conf.ProgramVariables;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,8 @@
 package io.lazuli.host.packages;
 
-import io.lazuli.host.InstanceKey;
 import io.lazuli.host.StartFailure;
-import io.lazuli.host.WebOptions;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.WebOptions;
 import io.lazuli.storage.client.SessionContainers;
 import java.io.File;
 import java.io.IOException;

@@ -1,7 +1,9 @@
 package io.lazuli.host.packages;
 
-import io.lazuli.host.WebOptions;
-import io.lazuli.host.packages.InvalidPackageException.Code;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.conf.InvalidPackageException.Code;
+import io.lazuli.spec.role.RoleManifest;
+import io.lazuli.spec.role.WebOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;

@@ -1,6 +1,6 @@
 package io.lazuli.host.packages;
 
-import io.lazuli.host.WebOptions;
+import io.lazuli.spec.role.WebOptions;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

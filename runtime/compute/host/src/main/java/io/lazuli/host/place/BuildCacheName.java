@@ -1,6 +1,6 @@
 package io.lazuli.host.place;
 
-import io.lazuli.host.InstanceKey;
+import io.lazuli.spec.instance.InstanceKey;
 import java.nio.file.Path;
 
 /** Names the directory in which a node keeps what the builds of one deployment have cached. */

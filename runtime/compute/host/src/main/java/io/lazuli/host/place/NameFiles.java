@@ -1,8 +1,8 @@
 package io.lazuli.host.place;
 
-import io.lazuli.host.InstanceKey;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.spec.instance.InstanceKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,13 +1,14 @@
 package io.lazuli.host.place;
 
-import io.lazuli.host.HostSettings.PortSettings;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.code.Grant;
 import io.lazuli.host.link.LinkServer;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.ports.PortPool;
+import io.lazuli.kernel.ports.PortSettings;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.RoleNetwork;
 import java.net.DatagramSocket;
 import java.nio.file.Path;
 import java.util.Collection;

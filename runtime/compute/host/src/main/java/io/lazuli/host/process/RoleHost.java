@@ -1,17 +1,17 @@
 package io.lazuli.host.process;
 
 import io.lazuli.host.HostSettings;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.NodeAgentProtocol.PeerInfo;
-import io.lazuli.host.Resources;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeEvent;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.code.Errors;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.room.NodeResources;
+import io.lazuli.spec.agent.NodeAgentProtocol.PeerInfo;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.StorageAccess;
+import io.lazuli.spec.role.Resources;
+import io.lazuli.spec.role.RoleKind;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

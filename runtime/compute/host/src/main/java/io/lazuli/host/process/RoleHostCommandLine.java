@@ -4,16 +4,18 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.core.Context;
 import com.typesafe.config.Config;
 import io.lazuli.host.HostSettings.RoleHostSettings;
-import io.lazuli.host.RoleKind;
 import io.lazuli.host.packages.FastStart;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.net.client.Trust;
 import io.lazuli.packing.PackingException;
 import io.lazuli.role.Role;
 import io.lazuli.security.SharedKeySigner;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.RoleKind;
 import io.lazuli.storage.client.StorageClient;
 import java.io.File;
 import java.lang.management.ManagementFactory;
+import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,7 +58,7 @@ final class RoleHostCommandLine {
     private static final List<Class<?>> ANCHORS = List.of(
             RoleHostMain.class, Role.class, NodeId.class, SharedKeySigner.class, StorageClient.class, Trust.class, Config.class,
             ActorSystem.class, org.apache.pekko.actor.Actor.class, Slf4jLogger.class, scala.Option.class, Logger.class,
-            LoggerContext.class, Context.class, PackingException.class);
+            LoggerContext.class, Context.class, PackingException.class, InstanceKey.class);
 
     /** The same for persistence. By name, since this module is not compiled against all of them. */
     private static final List<String> PERSISTENCE_ANCHORS = List.of(

@@ -1,6 +1,6 @@
 package io.lazuli.host.process;
 
-import io.lazuli.host.Exits;
+import io.lazuli.spec.agent.Exits;
 
 /**
  * What the end of a role host means to people.

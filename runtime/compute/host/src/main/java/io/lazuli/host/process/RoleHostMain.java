@@ -1,7 +1,5 @@
 package io.lazuli.host.process;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.RoleKind;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.code.CodeEvents;
 import io.lazuli.host.code.CodeRunner;
@@ -23,6 +21,8 @@ import io.lazuli.host.process.RoleHostMessage.StopCode;
 import io.lazuli.host.process.RoleHostMessage.ToRoleHost;
 import io.lazuli.host.process.RoleHostMessage.Up;
 import io.lazuli.host.queue.QueueClient;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.RoleKind;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;

@@ -1,10 +1,10 @@
 package io.lazuli.host.process;
 
 import io.lazuli.host.HostSettings.QueueSettings;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.NodeAgentProtocol.PeerInfo;
-import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeSpec;
+import io.lazuli.spec.agent.NodeAgentProtocol.PeerInfo;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.StorageAccess;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -1,18 +1,18 @@
 package io.lazuli.host.process;
 
-import io.lazuli.host.Exits;
-import io.lazuli.host.InstanceKey;
 import io.lazuli.host.OomScore;
-import io.lazuli.host.Resources;
-import io.lazuli.host.RoleKind;
 import io.lazuli.host.code.Errors;
 import io.lazuli.host.identity.RunIdentity;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.Mask;
-import io.lazuli.host.packages.IdentityVariables;
 import io.lazuli.host.room.ResourceConsumer;
 import io.lazuli.host.room.SandboxKind;
 import io.lazuli.host.sandbox.Sandbox;
+import io.lazuli.spec.agent.Exits;
+import io.lazuli.spec.conf.IdentityVariables;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.Resources;
+import io.lazuli.spec.role.RoleKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

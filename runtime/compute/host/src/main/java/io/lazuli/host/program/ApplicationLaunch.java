@@ -1,11 +1,11 @@
 package io.lazuli.host.program;
 
-import io.lazuli.host.RoleOptions;
 import io.lazuli.host.StartFailure;
 import io.lazuli.host.packages.JavaOptions;
-import io.lazuli.host.packages.ProgramCommand;
-import io.lazuli.host.packages.ProgramVariables;
 import io.lazuli.packing.ConfText;
+import io.lazuli.spec.conf.ProgramCommand;
+import io.lazuli.spec.conf.ProgramVariables;
+import io.lazuli.spec.role.RoleOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,6 @@
 package io.lazuli.host.program;
 
 import ch.qos.logback.core.Context;
-import io.lazuli.host.ImageOptions;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.RoleOptions;
 import io.lazuli.host.SandboxLimits;
 import io.lazuli.host.StartFailure;
 import io.lazuli.host.code.CodeSpec;
@@ -16,12 +13,15 @@ import io.lazuli.host.identity.RunIdentity;
 import io.lazuli.host.ids.IdSpace;
 import io.lazuli.host.image.UnpackedImage;
 import io.lazuli.host.network.NetworkNamespace;
-import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageFiles;
 import io.lazuli.host.room.ResourceConsumer;
 import io.lazuli.host.room.SandboxKind;
 import io.lazuli.host.unsaved.WriteWatch;
 import io.lazuli.packing.image.ImageConfig;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.role.ImageOptions;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleOptions;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,19 +1,19 @@
 package io.lazuli.host.program;
 
-import static io.lazuli.host.packages.ProgramCommand.expand;
 import static io.lazuli.kernel.config.ShellQuoting.quote;
+import static io.lazuli.spec.conf.ProgramCommand.expand;
 
-import io.lazuli.host.RoleKind;
 import io.lazuli.host.StartFailure;
 import io.lazuli.host.code.CodeSpec;
-import io.lazuli.host.packages.IdentityVariables;
 import io.lazuli.host.packages.JavaOptions;
-import io.lazuli.host.packages.ProgramCommand;
-import io.lazuli.host.packages.ProgramVariables;
 import io.lazuli.host.packages.ServletContainer;
 import io.lazuli.kernel.config.Secrets;
 import io.lazuli.net.client.TrustFiles;
 import io.lazuli.packing.ProfileWrapper;
+import io.lazuli.spec.conf.IdentityVariables;
+import io.lazuli.spec.conf.ProgramCommand;
+import io.lazuli.spec.conf.ProgramVariables;
+import io.lazuli.spec.role.RoleKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.lazuli.host.program;
 
-import io.lazuli.host.ImageOptions;
-import io.lazuli.host.RoleKind;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.container.ImageLaunch;
 import io.lazuli.host.container.ServiceEntrypoint;
 import io.lazuli.host.log.InstanceLog;
+import io.lazuli.spec.role.ImageOptions;
+import io.lazuli.spec.role.RoleKind;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

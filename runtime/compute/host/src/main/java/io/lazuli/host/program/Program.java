@@ -1,13 +1,13 @@
 package io.lazuli.host.program;
 
 import io.lazuli.host.RoleEnvironment;
-import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.container.ContainerHealth;
 import io.lazuli.host.log.InstanceLog;
-import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.room.NodeResources;
 import io.lazuli.host.room.ResourceConsumer;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.instance.StorageAccess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;

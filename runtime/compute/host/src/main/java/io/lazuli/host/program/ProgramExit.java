@@ -1,6 +1,6 @@
 package io.lazuli.host.program;
 
-import io.lazuli.host.Exits;
+import io.lazuli.spec.agent.Exits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,13 +1,13 @@
 package io.lazuli.host.program;
 
-import io.lazuli.host.ProgramSearch;
 import io.lazuli.host.RoleEnvironment;
-import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageCache;
 import io.lazuli.host.packages.ProgramNeeds;
 import io.lazuli.host.sandbox.Sandbox;
 import io.lazuli.host.sandbox.Sandboxes;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.agent.ProgramSearch;
+import io.lazuli.spec.conf.InvalidPackageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

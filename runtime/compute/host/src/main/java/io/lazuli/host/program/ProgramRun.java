@@ -1,17 +1,13 @@
 package io.lazuli.host.program;
 
-import io.lazuli.host.Exits;
 import io.lazuli.host.RoleEnvironment;
-import io.lazuli.host.RoleKind;
 import io.lazuli.host.StartFailure;
-import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeEvent;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.code.Errors;
 import io.lazuli.host.container.ContainerHealth;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.InstanceLogs;
-import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.program.ProgramPort.Owner;
 import io.lazuli.host.room.NodeResources;
 import io.lazuli.host.room.ResourceConsumer;
@@ -19,6 +15,10 @@ import io.lazuli.host.session.OpenSession;
 import io.lazuli.host.session.Session;
 import io.lazuli.host.session.SessionMode;
 import io.lazuli.host.session.SessionRegistry;
+import io.lazuli.spec.agent.Exits;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.instance.StorageAccess;
+import io.lazuli.spec.role.RoleKind;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;

@@ -1,12 +1,12 @@
 package io.lazuli.host.program;
 
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.VolumeMount;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.program.RunProcesses.Task;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.kernel.Clock;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.VolumeMount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,6 @@
 package io.lazuli.host.program;
 
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.RoleKind;
 import io.lazuli.host.StartFailure;
-import io.lazuli.host.VolumeMount;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.code.Errors;
@@ -13,6 +10,9 @@ import io.lazuli.host.room.ResourceConsumer;
 import io.lazuli.host.sandbox.Sandbox;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.kernel.Clock;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.VolumeMount;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;

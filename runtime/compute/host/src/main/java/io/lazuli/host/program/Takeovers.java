@@ -1,13 +1,13 @@
 package io.lazuli.host.program;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.VolumeMount;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.packages.PackageFiles;
 import io.lazuli.host.sandbox.Sandbox;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.VolumeMount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

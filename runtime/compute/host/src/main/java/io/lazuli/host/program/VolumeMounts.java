@@ -1,12 +1,12 @@
 package io.lazuli.host.program;
 
 import io.lazuli.host.StartFailure;
-import io.lazuli.host.VolumeMount;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.packages.PackageFiles;
 import io.lazuli.host.sandbox.Sandbox;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.packing.ApplicationLayer;
+import io.lazuli.spec.role.VolumeMount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -1,11 +1,21 @@
 package io.lazuli.host.publish;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.WebCatalog;
-import io.lazuli.host.WebInstance;
+import static io.lazuli.spec.web.WebPublisherProtocol.FETCHING_GATEWAY_NAME;
+import static io.lazuli.spec.web.WebPublisherProtocol.GATEWAYS_KEY;
+import static io.lazuli.spec.web.WebPublisherProtocol.SERVICE_KEY;
+
 import io.lazuli.host.instance.RoleInstance;
 import io.lazuli.kernel.NodeId;
-import io.lazuli.kernel.wire.WireMessage;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.web.WebCatalog;
+import io.lazuli.spec.web.WebInstance;
+import io.lazuli.spec.web.WebPublisherProtocol;
+import io.lazuli.spec.web.WebPublisherProtocol.Command;
+import io.lazuli.spec.web.WebPublisherProtocol.FetchCatalog;
+import io.lazuli.spec.web.WebPublisherProtocol.LocalCommand;
+import io.lazuli.spec.web.WebPublisherProtocol.Poll;
+import io.lazuli.spec.web.WebPublisherProtocol.Release;
+import io.lazuli.spec.web.WebReport;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,57 +31,31 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
-import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 
 /**
  * Tells gateways which web instances this node has, and stops an instance when no gateway uses it any more. A child of the
- * node agent, registered under {@link #SERVICE_KEY}.
- *
- * <pre>
- * gateway ── Poll, every few seconds ───▶ publisher
- *         ◀─ WebReport, at each change ──            an instance that is to stop is STOPPING in it
- *         ── FetchCatalog ──────────────▶            if a report names a catalog that the gateway lacks
- *         ── Release, when it is idle ──▶            from all gateways: the instance stops
- * </pre>
+ * node agent, registered under {@link WebPublisherProtocol#SERVICE_KEY}.
  *
  * <p>Only listed gateways know of instances, so the publisher knows whom it has to wait for. Bounded by the cluster's
  * members and the node's instances.
  */
-public final class WebPublisher extends AbstractBehavior<WebPublisher.Command> {
+public final class WebPublisher extends AbstractBehavior<Command> {
 
-    public static final ServiceKey<Command> SERVICE_KEY = ServiceKey.create(Command.class, "web-publisher");
-    /** Gateways register here. Death watch would not do: Pekko ignores it while the gateway's node is still joining. */
-    public static final ServiceKey<WebReport> GATEWAYS_KEY = ServiceKey.create(WebReport.class, "web-reports");
-    /**
-     * A gateway whose registered actor has this name fetches catalogs. Those of earlier versions get one in every report.
-     * The name tells them apart before their first message, so a gateway that starts is not sent a catalog by every node.
-     */
-    public static final String FETCHING_GATEWAY_NAME = "fetches-catalogs";
-
-    public sealed interface Command {}
-
-    /** Asks for the current report unless it has the known sequence number: a report may have been lost. */
-    public record Poll(ActorRef<WebReport> gateway, long knownSequence) implements Command, WireMessage {}
-
-    /** Asks for the current report with its catalog. Sent only to a publisher that has left one out, and so knows this. */
-    public record FetchCatalog(ActorRef<WebReport> gateway) implements Command, WireMessage {}
-
-    /** The gateway has no request under way on the instance, and begins none. */
-    public record Release(ActorRef<WebReport> gateway, InstanceKey key, int port) implements Command, WireMessage {}
+    private sealed interface Own extends LocalCommand {}
 
     /** The node's whole state. */
-    public record Publish(WebCatalog catalog, List<WebInstance> instances) implements Command {}
+    public record Publish(WebCatalog catalog, List<WebInstance> instances) implements Own {}
 
     /** Stops the instance when all gateways have released it, or after the timeout. It is published as STOPPING afterwards. */
     public record Drain(InstanceKey key, int port, Duration timeout, ActorRef<RoleInstance.Command> instance)
-            implements Command {}
+            implements Own {}
 
     /** Stops the instances that are being drained without waiting any longer. */
-    public record CutShort() implements Command {}
+    public record CutShort() implements Own {}
 
-    private record DrainTimedOut(int port) implements Command {}
+    private record DrainTimedOut(int port) implements Own {}
 
-    private record GatewaysListed(Set<ActorRef<WebReport>> gateways) implements Command {}
+    private record GatewaysListed(Set<ActorRef<WebReport>> gateways) implements Own {}
 
     private record Draining(Drain drain, Set<ActorRef<WebReport>> awaited) {}
 
@@ -111,23 +95,29 @@ public final class WebPublisher extends AbstractBehavior<WebPublisher.Command> {
                     gateway.tell(report);
                 }
             }
-            case Publish publish -> onPublish(publish);
-            case Drain drain -> {
-                drains.put(drain.port(), new Draining(drain, new HashSet<>(gateways)));
-                timers.startSingleTimer(drain.port(), new DrainTimedOut(drain.port()), drain.timeout());
-            }
             case Release release -> {
                 Draining draining = drains.get(release.port());
                 if (draining != null && draining.drain().key().equals(release.key())) {
                     draining.awaited().remove(release.gateway());
                 }
             }
+            case LocalCommand local -> onOwn((Own) local);
+        }
+        stopIf(draining -> draining.awaited().isEmpty());
+        return this;
+    }
+
+    private void onOwn(Own command) {
+        switch (command) {
+            case Publish publish -> onPublish(publish);
+            case Drain drain -> {
+                drains.put(drain.port(), new Draining(drain, new HashSet<>(gateways)));
+                timers.startSingleTimer(drain.port(), new DrainTimedOut(drain.port()), drain.timeout());
+            }
             case GatewaysListed listed -> onGatewaysListed(listed.gateways());
             case DrainTimedOut late -> stopIf(draining -> draining.drain().port() == late.port());
             case CutShort now -> stopIf(draining -> true);
         }
-        stopIf(draining -> draining.awaited().isEmpty());
-        return this;
     }
 
     private void onGatewaysListed(Set<ActorRef<WebReport>> listed) {

@@ -1,7 +1,6 @@
 package io.lazuli.host.queue;
 
 import io.lazuli.host.HostSettings.QueueSettings;
-import io.lazuli.host.StorageAccess;
 import io.lazuli.host.log.CurrentRequest;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.pacing.Backoff;
@@ -10,6 +9,7 @@ import io.lazuli.role.RoleQueue;
 import io.lazuli.role.RoleStorageException;
 import io.lazuli.role.delivery.QueueOptions;
 import io.lazuli.security.StorageService;
+import io.lazuli.spec.instance.StorageAccess;
 import io.lazuli.storage.client.Credential;
 import io.lazuli.storage.client.Retries;
 import io.lazuli.storage.client.RoleCredential;

@@ -1,6 +1,6 @@
 package io.lazuli.host.room;
 
-import io.lazuli.host.NodeCapacity;
+import io.lazuli.spec.agent.NodeCapacity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.lazuli.host.room;
 
-import io.lazuli.host.Resources;
+import io.lazuli.spec.role.Resources;
 import java.util.Locale;
 
 /** The controllers of cgroups that a node uses. */

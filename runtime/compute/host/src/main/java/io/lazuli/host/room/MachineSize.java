@@ -1,8 +1,8 @@
 package io.lazuli.host.room;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.lazuli.host.NodeCapacity;
 import io.lazuli.host.ResourceSettings;
+import io.lazuli.spec.agent.NodeCapacity;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.lazuli.host.room;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceStatus;
-import io.lazuli.host.NodeCapacity;
-import io.lazuli.host.NodeUse;
 import io.lazuli.host.ResourceSettings;
-import io.lazuli.host.Resources;
 import io.lazuli.host.SandboxLimits;
+import io.lazuli.spec.agent.NodeCapacity;
+import io.lazuli.spec.agent.NodeUse;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceStatus;
+import io.lazuli.spec.role.Resources;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;

@@ -1,8 +1,8 @@
 package io.lazuli.host.room;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.Resources;
 import io.lazuli.host.SandboxLimits;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.Resources;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.lazuli.host.sandbox;
 
-import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleEnvironment;
 import io.lazuli.host.SandboxLimits;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.network.NetworkNamespace;
+import io.lazuli.spec.instance.InstanceKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

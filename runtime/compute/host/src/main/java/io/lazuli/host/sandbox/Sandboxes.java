@@ -1,9 +1,9 @@
 package io.lazuli.host.sandbox;
 
-import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleEnvironment;
 import io.lazuli.host.SandboxSettings;
 import io.lazuli.host.StartFailure;
+import io.lazuli.spec.instance.InstanceKey;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

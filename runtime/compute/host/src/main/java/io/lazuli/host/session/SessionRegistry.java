@@ -1,9 +1,9 @@
 package io.lazuli.host.session;
 
-import io.lazuli.host.CopyId;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.Isolation;
+import io.lazuli.spec.instance.CopyId;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.Isolation;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.lazuli.host.session;
 
-import io.lazuli.host.CopyId;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.NodeAgentProtocol;
+import io.lazuli.spec.agent.NodeAgentProtocol;
+import io.lazuli.spec.instance.CopyId;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

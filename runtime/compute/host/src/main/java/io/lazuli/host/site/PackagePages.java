@@ -1,9 +1,10 @@
 package io.lazuli.host.site;
 
-import io.lazuli.host.PageContent;
-import io.lazuli.host.PageFile;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.PageKeys;
+import io.lazuli.spec.packages.PageContent;
+import io.lazuli.spec.packages.PathKind;
+import io.lazuli.spec.role.PageFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.lazuli.host.site;
 
-import io.lazuli.host.WebOptions;
+import io.lazuli.spec.role.WebOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,6 +1,8 @@
 package io.lazuli.host.unsaved;
 
-import io.lazuli.host.InstanceKey;
+import io.lazuli.spec.agent.UnsavedPath;
+import io.lazuli.spec.agent.UnsavedSearch;
+import io.lazuli.spec.instance.InstanceKey;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,5 +1,6 @@
 package io.lazuli.host.unsaved;
 
+import io.lazuli.spec.agent.UnsavedPath;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

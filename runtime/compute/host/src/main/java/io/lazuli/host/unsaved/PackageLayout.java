@@ -1,6 +1,7 @@
 package io.lazuli.host.unsaved;
 
 import io.lazuli.host.packages.PackageFiles;
+import io.lazuli.spec.agent.UnsavedPath;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,19 +1,21 @@
 package io.lazuli.host.unsaved;
 
-import io.lazuli.host.CopyId;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.VolumeMount;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.log.Mask;
-import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.host.place.NameFiles;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.spec.agent.UnsavedPath;
+import io.lazuli.spec.agent.UnsavedSearch;
+import io.lazuli.spec.conf.ProgramCommand;
+import io.lazuli.spec.instance.CopyId;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.VolumeMount;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -32,6 +34,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.receptionist.Receptionist;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -266,5 +271,16 @@ public final class UnsavedFiles implements WriteWatch {
     private static void inThread(Runnable search) {
         Thread.ofPlatform().daemon().name("unsaved-files")
                 .uncaughtExceptionHandler((thread, e) -> LOG.warn("A search for unsaved files has failed", e)).start(search);
+    }
+
+    /** The actor that answers for one node. */
+    public Behavior<UnsavedSearch.Request> responder() {
+        return Behaviors.setup(context -> {
+            context.getSystem().receptionist().tell(Receptionist.register(UnsavedSearch.SERVICE_KEY, context.getSelf()));
+            return Behaviors.receiveMessage(request -> {
+                search(request.copies(), findings -> request.replyTo().tell(new UnsavedSearch.Reply(findings)));
+                return Behaviors.same();
+            });
+        });
     }
 }

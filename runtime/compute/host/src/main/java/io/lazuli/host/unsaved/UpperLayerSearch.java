@@ -1,8 +1,9 @@
 package io.lazuli.host.unsaved;
 
-import io.lazuli.host.InstanceKey;
 import io.lazuli.host.ids.IdSpace;
 import io.lazuli.kernel.ids.SystemTool;
+import io.lazuli.spec.agent.UnsavedSearch;
+import io.lazuli.spec.instance.InstanceKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.lazuli.host.unsaved;
 
-import io.lazuli.host.InstanceKey;
+import io.lazuli.spec.instance.InstanceKey;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

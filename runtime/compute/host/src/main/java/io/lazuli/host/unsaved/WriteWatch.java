@@ -1,7 +1,7 @@
 package io.lazuli.host.unsaved;
 
-import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.code.CodeSpec;
+import io.lazuli.spec.instance.InstanceSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.lazuli.host.unsaved;
 
 import io.lazuli.host.packages.PackageFiles;
+import io.lazuli.spec.agent.UnsavedSearch;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

@@ -1,8 +1,8 @@
 package io.lazuli.host.volume;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.VolumeMount;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.VolumeMount;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

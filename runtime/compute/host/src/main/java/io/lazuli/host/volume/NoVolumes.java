@@ -1,7 +1,7 @@
 package io.lazuli.host.volume;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,14 +2,14 @@ package io.lazuli.host.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lazuli.host.CopyId;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.Isolation;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.RoleOptions;
-import io.lazuli.host.VolumeOptions;
 import io.lazuli.host.agent.AssignmentPlan.Held;
+import io.lazuli.spec.instance.CopyId;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.Isolation;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.role.VolumeOptions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

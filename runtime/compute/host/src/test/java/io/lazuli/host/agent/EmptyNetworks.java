@@ -1,10 +1,10 @@
 package io.lazuli.host.agent;
 
-import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.ids.IdSpace;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.host.network.SandboxNetworks;
 import io.lazuli.kernel.HostPort;
+import io.lazuli.spec.instance.InstanceSpec;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;

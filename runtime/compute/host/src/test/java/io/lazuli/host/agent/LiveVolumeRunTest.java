@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.JobProtocol;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.VolumeMount;
-import io.lazuli.host.VolumeOptions;
+import io.lazuli.spec.agent.JobProtocol;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.VolumeMount;
+import io.lazuli.spec.role.VolumeOptions;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;

@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.WebOptions;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.site.SiteZip;
 import io.lazuli.host.site.StaticSite;
+import io.lazuli.spec.role.WebOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.ImageHealth;
-import io.lazuli.host.ImageOptions;
-import io.lazuli.host.ImageProcess;
-import io.lazuli.host.RoleOptions;
 import io.lazuli.host.StartFailure;
 import io.lazuli.packing.image.ImageConfig;
+import io.lazuli.spec.role.ImageHealth;
+import io.lazuli.spec.role.ImageOptions;
+import io.lazuli.spec.role.ImageProcess;
+import io.lazuli.spec.role.RoleOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.lazuli.host.disk;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.lazuli.host.InstanceKey;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.spec.instance.InstanceKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.lazuli.host.disk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.InstanceKey;
 import io.lazuli.host.WorkDirectories;
+import io.lazuli.spec.instance.InstanceKey;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

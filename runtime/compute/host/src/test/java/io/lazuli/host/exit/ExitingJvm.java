@@ -1,11 +1,11 @@
 package io.lazuli.host.exit;
 
-import io.lazuli.host.InstanceKey;
 import io.lazuli.host.packages.CodeRun;
 import io.lazuli.host.packages.RoleClassLoader;
 import io.lazuli.host.packages.RoleJars;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.instance.InstanceKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

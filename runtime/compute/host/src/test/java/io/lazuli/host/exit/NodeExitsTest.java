@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.lazuli.host.ExitCall;
-import io.lazuli.host.InstanceKey;
 import io.lazuli.host.packages.CodeRun;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.instance.InstanceKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.lazuli.host.instance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lazuli.host.RoleOptions;
-import io.lazuli.host.WebOptions;
 import io.lazuli.host.instance.HealthCheck.Answer;
 import io.lazuli.host.instance.HealthCheck.Request;
 import io.lazuli.host.instance.HealthProbe.Result;
+import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.role.WebOptions;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.RoleOptions;
 import io.lazuli.host.instance.HealthProbe.Result;
+import io.lazuli.spec.role.RoleOptions;
 import io.lazuli.testsupport.TestSeed;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

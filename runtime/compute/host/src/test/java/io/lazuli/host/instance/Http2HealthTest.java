@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.GatewayPolicy;
-import io.lazuli.host.HttpProtocol;
-import io.lazuli.host.RoleOptions;
-import io.lazuli.host.WebOptions;
 import io.lazuli.host.instance.HealthProbe.Result;
+import io.lazuli.spec.role.GatewayPolicy;
+import io.lazuli.spec.role.HttpProtocol;
+import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.role.WebOptions;
 import io.lazuli.testsupport.TestSeed;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.HostSettings.RestartSettings;
-import io.lazuli.host.InstanceState;
 import io.lazuli.host.instance.InstanceLife.Step;
+import io.lazuli.spec.instance.InstanceState;
 import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.List;

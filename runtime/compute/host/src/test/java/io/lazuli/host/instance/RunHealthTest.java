@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.Countdown;
 import io.lazuli.host.HostSettings.HealthSettings;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.RoleOptions;
-import io.lazuli.host.WebOptions;
 import io.lazuli.host.instance.HealthProbe.Result;
 import io.lazuli.host.instance.RunHealth.Verdict;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.role.WebOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,8 +3,8 @@ package io.lazuli.host.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.NodeAgentProtocol.LogPage;
+import io.lazuli.spec.agent.NodeAgentProtocol.LogPage;
+import io.lazuli.spec.instance.InstanceKey;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

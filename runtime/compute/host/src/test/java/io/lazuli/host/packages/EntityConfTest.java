@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.RoleOptions;
-import io.lazuli.host.Route;
 import io.lazuli.role.EntityContext;
 import io.lazuli.role.EntityRole;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.conf.PackageDescription;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleManifest;
+import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.role.Route;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.Behavior;
@@ -59,7 +62,7 @@ class EntityConfTest {
     private static RoleOptions checked(String keys) throws InvalidPackageException {
         RoleManifest role =
                 new PackageDescription("roles.cart { " + keys + " }", Optional.of("Cart"), false).manifest().roles().getFirst();
-        EntityConf.checkCommands(role, Cart.class);
+        RoleClassCheck.checkCommands(role, Cart.class);
         return role.options();
     }
 }

@@ -3,8 +3,8 @@ package io.lazuli.host.packages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.RoleOptions;
-import io.lazuli.host.WebOptions;
+import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.role.WebOptions;
 import io.lazuli.testsupport.TestSeed;
 import java.util.List;
 import java.util.Map;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.PackageFetcher;
 import io.lazuli.packing.input.ListingPool;
+import io.lazuli.spec.packages.PackageFetcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,10 @@ package io.lazuli.host.packages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.ProgramSearch.Program;
 import io.lazuli.packing.Packer;
 import io.lazuli.packing.ProcfileRules;
+import io.lazuli.spec.agent.ProgramSearch.Program;
+import io.lazuli.spec.conf.ProgramCommand;
 import io.lazuli.testsupport.TestSeed;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,10 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.Isolation;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.packing.PackingLimits;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.conf.InvalidPackageException.Code;
+import io.lazuli.spec.conf.PackageLimits;
+import io.lazuli.spec.conf.PackageManifest;
+import io.lazuli.spec.role.Isolation;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleManifest;
 import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -120,7 +124,7 @@ class RolePackageTest {
                 wrong(Code.INVALID_SETTING, "'-x'", counter(role("settings { -x = 1 }"))),
                 wrong(Code.OUT_OF_RANGE, "more than 8192", counter(role("settings { x = \"" + "y".repeat(8193) + "\" }"))),
                 wrong(Code.UNKNOWN_CLASS, "no class t.Missing, which role 'counter' names", counter("roles { counter { class = t.Missing, kind = worker } }")),
-                wrong(Code.UNKNOWN_CLASS, "no class io.lazuli.host.NodeReport", counter("roles { counter { class = io.lazuli.host.NodeReport, kind = worker } }")),
+                wrong(Code.UNKNOWN_CLASS, "no class io.lazuli.spec.agent.NodeReport", counter("roles { counter { class = io.lazuli.spec.agent.NodeReport, kind = worker } }")),
                 wrong(Code.UNKNOWN_CLASS, "no class t.Gone, which META-INF/services", counter(role("instances = 1")).offers("t.Counter", "t.Gone")),
                 wrong(Code.WRONG_KIND, "does not implement io.lazuli.role.ActorRole", counter("roles { counter { class = t.Counter, kind = actor } }")),
                 wrong(Code.WRONG_KIND, "does not implement io.lazuli.role.WorkerRole", counter("roles { counter { class = java.lang.String, kind = worker } }")),

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.site.SiteZip;
 import io.lazuli.host.site.StaticSite;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.conf.PackageManifest;
+import io.lazuli.spec.conf.ServiceConf;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

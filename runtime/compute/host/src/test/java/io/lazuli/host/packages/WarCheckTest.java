@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.spec.conf.InvalidPackageException;
 import io.lazuli.testsupport.TestSeed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -6,10 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.Isolation;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.RoleOptions;
-import io.lazuli.host.Route;
+import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.conf.PackageDescription;
+import io.lazuli.spec.conf.PackageManifest;
+import io.lazuli.spec.conf.ProgramCommand;
+import io.lazuli.spec.conf.ServiceConf;
+import io.lazuli.spec.role.Isolation;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleManifest;
+import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.role.Route;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -71,8 +77,8 @@ class WebAndProgramPackageTest {
         "kind = actor, class = B | false", "kind = web, class = B | true", "kind = worker, command = [b] | true",
         "kind = worker, class = B, heartbeat = 5s | true", "kind = actor, class = B, start-timeout = 5s | true"})
     void allRolesHaveTheirOwnHeapIfOneNeedsOptions(String keys, boolean ownHeap) throws Exception {
-        PackageManifest manifest = ServiceConf.parse(
-                "roles { a { kind = worker }, b { " + keys + " } }", new ServiceConf.DefaultCode(Optional.of("A"), false));
+        PackageManifest manifest = new PackageDescription(
+                "roles { a { kind = worker }, b { " + keys + " } }", Optional.of("A"), false).manifest();
         for (RoleManifest role : manifest.roles()) {
             assertEquals(ownHeap, role.options().ownHeap());
             assertEquals(ownHeap, !role.options().equals(RoleOptions.NONE));

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.HostSettings.QueueSettings;
 import io.lazuli.host.HostSettings.RoleHostSettings;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.StorageAccess;
+import io.lazuli.spec.instance.StorageAccess;
+import io.lazuli.spec.role.RoleKind;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;

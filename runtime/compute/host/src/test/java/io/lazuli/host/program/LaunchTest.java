@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.packages.ProgramCommand;
+import io.lazuli.spec.conf.ProgramCommand;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.packages.RoleJarBuilder;
+import io.lazuli.spec.instance.InstanceStatus;
 import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.nio.file.Files;

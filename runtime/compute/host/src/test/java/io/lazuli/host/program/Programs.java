@@ -4,14 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.typesafe.config.ConfigFactory;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.Isolation;
 import io.lazuli.host.ResourceSettings;
-import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.packages.RoleJarBuilder;
 import io.lazuli.host.room.NodeResources;
 import io.lazuli.host.volume.InstanceVolumes;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.StorageAccess;
+import io.lazuli.spec.role.Isolation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

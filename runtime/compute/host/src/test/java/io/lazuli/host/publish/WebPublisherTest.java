@@ -2,12 +2,14 @@ package io.lazuli.host.publish;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.WebCatalog;
-import io.lazuli.host.WebInstance;
 import io.lazuli.host.instance.RoleInstance;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.web.WebCatalog;
+import io.lazuli.spec.web.WebInstance;
+import io.lazuli.spec.web.WebPublisherProtocol;
+import io.lazuli.spec.web.WebReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +30,7 @@ class WebPublisherTest {
     private static final WebCatalog CATALOG = new WebCatalog(1, 1, List.of(), Set.of());
 
     private final ActorTestKit kit = ActorTestKit.create();
-    private final ActorRef<WebPublisher.Command> publisher = kit.spawn(WebPublisher.create(new NodeId("node-1")));
+    private final ActorRef<WebPublisherProtocol.Command> publisher = kit.spawn(WebPublisher.create(new NodeId("node-1")));
     private final TestProbe<WebReport> first = kit.createTestProbe();
     private final TestProbe<WebReport> second = kit.createTestProbe();
     private final TestProbe<RoleInstance.Command> instance = kit.createTestProbe();
@@ -37,7 +39,7 @@ class WebPublisherTest {
     void twoGatewaysKnowAReadyInstance() {
         publish(InstanceState.READY, PORT);
         for (TestProbe<WebReport> gateway : List.of(first, second)) {
-            kit.system().receptionist().tell(Receptionist.register(WebPublisher.GATEWAYS_KEY, gateway.ref()));
+            kit.system().receptionist().tell(Receptionist.register(WebPublisherProtocol.GATEWAYS_KEY, gateway.ref()));
             assertEquals(InstanceState.READY, gateway.receiveMessage().instances().getFirst().state());
         }
     }
@@ -50,17 +52,17 @@ class WebPublisherTest {
     @Test
     void anInstanceStopsWhenEveryGatewayHasReleasedIt() {
         drain(LONG);
-        publisher.tell(new WebPublisher.Release(first.ref(), KEY, PORT));
-        publisher.tell(new WebPublisher.Release(second.ref(), KEY, PORT + 1));
+        publisher.tell(new WebPublisherProtocol.Release(first.ref(), KEY, PORT));
+        publisher.tell(new WebPublisherProtocol.Release(second.ref(), KEY, PORT + 1));
         instance.expectNoMessage();
-        publisher.tell(new WebPublisher.Release(second.ref(), KEY, PORT));
+        publisher.tell(new WebPublisherProtocol.Release(second.ref(), KEY, PORT));
         instance.expectMessage(new RoleInstance.Stop());
     }
 
     @Test
     void aDeadGatewayIsNotWaitedFor() {
         drain(LONG);
-        publisher.tell(new WebPublisher.Release(first.ref(), KEY, PORT));
+        publisher.tell(new WebPublisherProtocol.Release(first.ref(), KEY, PORT));
         second.stop();
         instance.expectMessage(new RoleInstance.Stop());
     }
@@ -85,23 +87,23 @@ class WebPublisherTest {
         ActorRef<WebReport> gateway =
                 kit.spawn(Behaviors.monitor(WebReport.class, heard.ref(), Behaviors.ignore()), "fetches-catalogs");
         publisher.tell(new WebPublisher.Publish(CATALOG, List.of(new WebInstance(KEY, "", 0, InstanceState.STARTING, ""))));
-        publisher.tell(new WebPublisher.FetchCatalog(gateway));
-        kit.system().receptionist().tell(Receptionist.register(WebPublisher.GATEWAYS_KEY, gateway));
+        publisher.tell(new WebPublisherProtocol.FetchCatalog(gateway));
+        kit.system().receptionist().tell(Receptionist.register(WebPublisherProtocol.GATEWAYS_KEY, gateway));
         heard.expectMessage(first.receiveMessage().withoutCatalog());
 
         publisher.tell(new WebPublisher.Publish(CATALOG, List.of()));
         WebReport whole = first.receiveMessage();
         heard.expectMessage(whole.withoutCatalog());
-        publisher.tell(new WebPublisher.Poll(gateway, 0));
+        publisher.tell(new WebPublisherProtocol.Poll(gateway, 0));
         heard.expectMessage(whole.withoutCatalog());
-        publisher.tell(new WebPublisher.FetchCatalog(gateway));
+        publisher.tell(new WebPublisherProtocol.FetchCatalog(gateway));
         heard.expectMessage(whole);
     }
 
     @Test
     void aGatewayOfAnEarlierVersionGetsTheCatalogInEveryReport() {
         publisher.tell(new WebPublisher.Publish(CATALOG, List.of()));
-        publisher.tell(new WebPublisher.Poll(first.ref(), 0));
+        publisher.tell(new WebPublisherProtocol.Poll(first.ref(), 0));
         first.receiveSeveralMessages(2).forEach(report -> assertEquals(CATALOG, report.catalog()));
     }
 

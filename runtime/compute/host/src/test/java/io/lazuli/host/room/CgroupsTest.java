@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.NodeCapacity;
+import io.lazuli.spec.agent.NodeCapacity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

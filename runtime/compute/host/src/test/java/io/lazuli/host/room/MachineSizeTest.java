@@ -3,8 +3,8 @@ package io.lazuli.host.room;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.NodeCapacity;
 import io.lazuli.host.ResourceSettings;
+import io.lazuli.spec.agent.NodeCapacity;
 import io.lazuli.testsupport.TestSeed;
 import java.nio.file.Path;
 import java.util.List;

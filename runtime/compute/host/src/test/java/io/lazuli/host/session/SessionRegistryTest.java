@@ -3,8 +3,8 @@ package io.lazuli.host.session;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.CopyId;
-import io.lazuli.host.InstanceKey;
+import io.lazuli.spec.instance.CopyId;
+import io.lazuli.spec.instance.InstanceKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

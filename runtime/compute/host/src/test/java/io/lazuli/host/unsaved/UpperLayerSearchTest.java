@@ -3,8 +3,10 @@ package io.lazuli.host.unsaved;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.InstanceKey;
 import io.lazuli.host.ids.OwnedFiles;
+import io.lazuli.spec.agent.UnsavedPath;
+import io.lazuli.spec.agent.UnsavedSearch;
+import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;

@@ -1,7 +1,6 @@
 package io.lazuli.image.store;
 
 import io.lazuli.api.ApiException;
-import io.lazuli.host.ImageSupport;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.packing.image.Architectures;
 import io.lazuli.packing.image.Blob;
@@ -9,6 +8,7 @@ import io.lazuli.packing.image.Digests;
 import io.lazuli.packing.image.ImageException;
 import io.lazuli.packing.image.ImageManifest;
 import io.lazuli.service.ClusterMembers;
+import io.lazuli.spec.agent.ImageSupport;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.lazuli.image.store;
 
-import io.lazuli.host.ImageOptions;
 import io.lazuli.packing.image.Blob;
+import io.lazuli.spec.role.ImageOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

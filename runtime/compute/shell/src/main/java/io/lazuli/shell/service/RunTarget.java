@@ -1,11 +1,11 @@
 package io.lazuli.shell.service;
 
 import io.lazuli.fabric.api.JobService;
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.RunResult;
 import io.lazuli.kernel.Failures;
 import io.lazuli.shell.session.ShellRequest;
 import io.lazuli.shell.session.ShellTarget;
+import io.lazuli.spec.agent.RunResult;
+import io.lazuli.spec.instance.InstanceKey;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;

@@ -1,7 +1,7 @@
 package io.lazuli.shell.session;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
 import java.util.List;
 
 /** The command that a compute node is asked for. */

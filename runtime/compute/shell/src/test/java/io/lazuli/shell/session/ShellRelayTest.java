@@ -10,7 +10,7 @@ import io.lazuli.api.Duplex;
 import io.lazuli.api.shell.ShellApi;
 import io.lazuli.api.shell.ShellFrame;
 import io.lazuli.api.shell.ShellFrame.Exit;
-import io.lazuli.host.InstanceKey;
+import io.lazuli.spec.instance.InstanceKey;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

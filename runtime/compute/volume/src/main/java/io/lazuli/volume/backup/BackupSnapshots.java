@@ -2,9 +2,9 @@ package io.lazuli.volume.backup;
 
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeCatalog;
-import io.lazuli.host.InstanceKey;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.volume.keeper.SnapshotEndpoint.Reply;
 import java.time.Duration;
 import java.util.ArrayList;

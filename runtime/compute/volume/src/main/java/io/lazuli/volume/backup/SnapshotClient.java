@@ -1,10 +1,10 @@
 package io.lazuli.volume.backup;
 
-import io.lazuli.host.InstanceKey;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatRange;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.volume.keeper.SnapshotEndpoint;
 import io.lazuli.volume.keeper.SnapshotEndpoint.Reply;
 import io.lazuli.volume.keeper.SnapshotEndpoint.Request;

@@ -1,9 +1,9 @@
 package io.lazuli.volume.keeper;
 
 import io.lazuli.fabric.volume.VolumeCatalog;
-import io.lazuli.host.InstanceSpec;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.volume.snapshot.ProjectPermits;
 import io.lazuli.volume.store.VolumePacks;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.lazuli.volume.keeper;
 
-import io.lazuli.host.InstanceKey;
 import io.lazuli.kernel.Clock;
+import io.lazuli.spec.instance.InstanceKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

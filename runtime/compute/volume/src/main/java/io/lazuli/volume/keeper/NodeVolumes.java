@@ -2,7 +2,6 @@ package io.lazuli.volume.keeper;
 
 import com.typesafe.config.Config;
 import io.lazuli.fabric.volume.VolumeCatalog;
-import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
@@ -13,6 +12,7 @@ import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.identity.LivingDeployments;
 import io.lazuli.service.periodic.Periodic;
+import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.volume.snapshot.ProjectPermits;
 import io.lazuli.volume.store.VolumeCounting;
 import io.lazuli.volume.store.VolumePacks;

@@ -1,9 +1,9 @@
 package io.lazuli.volume.keeper;
 
-import io.lazuli.host.InstanceKey;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.spec.instance.InstanceKey;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.Map;

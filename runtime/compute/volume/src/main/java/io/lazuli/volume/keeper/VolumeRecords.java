@@ -3,7 +3,7 @@ package io.lazuli.volume.keeper;
 import io.lazuli.fabric.volume.Snapshot;
 import io.lazuli.fabric.volume.SnapshotRoot;
 import io.lazuli.fabric.volume.Volume;
-import io.lazuli.host.InstanceKey;
+import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.volume.snapshot.SnapshotDamagedException;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;

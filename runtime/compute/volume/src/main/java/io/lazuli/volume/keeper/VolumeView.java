@@ -1,10 +1,10 @@
 package io.lazuli.volume.keeper;
 
 import io.lazuli.fabric.volume.Volume;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.RoleKind;
-import io.lazuli.host.VolumeMount;
 import io.lazuli.host.volume.InstanceVolumes.Obstacle;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.VolumeMount;
 import java.util.Locale;
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import io.lazuli.fabric.volume.Snapshot;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeHistory;
 import io.lazuli.fabric.volume.VolumeHome;
-import io.lazuli.host.VolumeMount;
+import io.lazuli.spec.role.VolumeMount;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.volume.VolumeOrder;
-import io.lazuli.host.VolumeMount;
 import io.lazuli.host.disk.DiskUsage;
+import io.lazuli.spec.role.VolumeMount;
 import io.lazuli.volume.store.VolumeCounting;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package io.lazuli.meter.service;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.RoleScaling;
 import io.lazuli.fabric.api.UpdateStage;
-import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.meter.budget.Deployments;
+import io.lazuli.spec.role.RoleKind;
 import java.util.Map;
 import java.util.stream.Collectors;
 

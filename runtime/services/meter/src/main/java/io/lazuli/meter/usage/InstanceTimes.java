@@ -1,11 +1,11 @@
 package io.lazuli.meter.usage;
 
-import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.RunListener;
 import io.lazuli.kernel.Clock;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.service.usage.Owner;
 import io.lazuli.service.usage.UsageKey;
+import io.lazuli.spec.instance.InstanceSpec;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -2,14 +2,14 @@ package io.lazuli.meter.usage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.Isolation;
-import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.service.usage.Owner;
 import io.lazuli.service.usage.UsageKey;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.Isolation;
+import io.lazuli.spec.role.RoleKind;
 import io.lazuli.storage.partition.writer.UsageCounter;
 import io.lazuli.storage.store.Increment;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,6 @@ package io.lazuli.monitor.charts;
 
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.service.LocalAgent;
-import io.lazuli.host.NodeAgentProtocol;
-import io.lazuli.host.NodeUse;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.monitor.diagnosis.DiagnosisOperations;
@@ -14,6 +12,8 @@ import io.lazuli.service.Hooks;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.spec.agent.NodeAgentProtocol;
+import io.lazuli.spec.agent.NodeUse;
 import io.lazuli.storage.model.PartitionKind;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.lazuli.monitor.charts;
 
-import io.lazuli.host.NodeUse;
 import io.lazuli.monitor.load.LoadCounters;
 import io.lazuli.monitor.load.RoleTally;
+import io.lazuli.spec.agent.NodeUse;
 import java.util.List;
 import java.util.stream.Collectors;
 

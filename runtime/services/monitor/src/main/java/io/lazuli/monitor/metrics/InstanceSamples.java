@@ -1,10 +1,10 @@
 package io.lazuli.monitor.metrics;
 
-import io.lazuli.host.CopyId;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.InstanceStatus;
-import io.lazuli.host.NodeUse;
 import io.lazuli.service.Samples;
+import io.lazuli.spec.agent.NodeUse;
+import io.lazuli.spec.instance.CopyId;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.instance.InstanceStatus;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

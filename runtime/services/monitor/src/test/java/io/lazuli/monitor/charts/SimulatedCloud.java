@@ -2,11 +2,11 @@ package io.lazuli.monitor.charts;
 
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.RoleInfo;
-import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.Clock;
 import io.lazuli.monitor.load.LoadCounters;
 import io.lazuli.monitor.load.RequestTally;
 import io.lazuli.monitor.load.RoleTally;
+import io.lazuli.spec.role.RoleKind;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.lazuli.monitor.events;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.fabric.api.Rebalancing.Move;
-import io.lazuli.host.InstanceKey;
+import io.lazuli.spec.instance.InstanceKey;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,12 +3,12 @@ package io.lazuli.monitor.metrics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.InstanceKey;
-import io.lazuli.host.InstanceState;
-import io.lazuli.host.InstanceStatus;
-import io.lazuli.host.NodeCapacity;
-import io.lazuli.host.NodeUse;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.agent.NodeCapacity;
+import io.lazuli.spec.agent.NodeUse;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.instance.InstanceStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,10 +1,10 @@
 package io.lazuli.fabric.service.blobs;
 
-import io.lazuli.host.WatchedBlobs;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Failures;
 import io.lazuli.role.BlobChange;
 import io.lazuli.role.BlobChange.Kind;
+import io.lazuli.spec.role.WatchedBlobs;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.blob.BlobService;

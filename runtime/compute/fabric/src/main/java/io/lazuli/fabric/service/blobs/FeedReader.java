@@ -1,8 +1,8 @@
 package io.lazuli.fabric.service.blobs;
 
 import io.lazuli.fabric.api.BlobFeed;
-import io.lazuli.host.WatchedBlobs;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.spec.role.WatchedBlobs;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

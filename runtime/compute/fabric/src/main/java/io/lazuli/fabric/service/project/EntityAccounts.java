@@ -2,9 +2,9 @@ package io.lazuli.fabric.service.project;
 
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.backup.FabricRows;
-import io.lazuli.host.Tenancy;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.projects.DeploymentAccounts;
+import io.lazuli.spec.instance.Tenancy;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 

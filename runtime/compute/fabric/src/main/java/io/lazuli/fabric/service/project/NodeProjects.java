@@ -16,7 +16,6 @@ import io.lazuli.fabric.routes.ProjectRoutes;
 import io.lazuli.fabric.service.ComputeNodes;
 import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.fabric.volume.VolumeLookup;
-import io.lazuli.host.CloudDomain;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.ConfiguredAccounts;
@@ -37,6 +36,7 @@ import io.lazuli.service.projects.ProjectData;
 import io.lazuli.service.projects.Projects;
 import io.lazuli.service.projects.StorageGauge;
 import io.lazuli.service.projects.StorageQuotas;
+import io.lazuli.spec.web.CloudDomain;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 

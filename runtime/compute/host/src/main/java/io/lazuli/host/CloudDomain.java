@@ -1,4 +1,0 @@
-package io.lazuli.host;
-
-/** The domain below which each deployment has its default host name; empty if there is none. */
-public record CloudDomain(String name) {}

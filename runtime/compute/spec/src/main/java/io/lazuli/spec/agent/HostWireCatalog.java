@@ -1,0 +1,133 @@
+package io.lazuli.spec.agent;
+
+import io.lazuli.kernel.wire.WireCatalog;
+import io.lazuli.role.delivery.QueueOptions;
+import io.lazuli.spec.conf.PackageManifest;
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.instance.InstanceStatus;
+import io.lazuli.spec.instance.Tenancy;
+import io.lazuli.spec.instance.VolumeVersion;
+import io.lazuli.spec.role.DatabaseRef;
+import io.lazuli.spec.role.EntityOptions;
+import io.lazuli.spec.role.GatewayPolicy;
+import io.lazuli.spec.role.HttpProtocol;
+import io.lazuli.spec.role.IdentityOptions;
+import io.lazuli.spec.role.ImageHealth;
+import io.lazuli.spec.role.ImageOptions;
+import io.lazuli.spec.role.ImageProcess;
+import io.lazuli.spec.role.Isolation;
+import io.lazuli.spec.role.NetworkOptions;
+import io.lazuli.spec.role.PageFile;
+import io.lazuli.spec.role.PublicPort;
+import io.lazuli.spec.role.RequestLimits;
+import io.lazuli.spec.role.Resources;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleManifest;
+import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.role.ScaleRule;
+import io.lazuli.spec.role.SecretRef;
+import io.lazuli.spec.role.SignInRule;
+import io.lazuli.spec.role.Sizing;
+import io.lazuli.spec.role.VolumeMount;
+import io.lazuli.spec.role.VolumeOptions;
+import io.lazuli.spec.role.WebOptions;
+import io.lazuli.spec.web.CallableRole;
+import io.lazuli.spec.web.CatalogId;
+import io.lazuli.spec.web.Exposure;
+import io.lazuli.spec.web.GatewayDemand;
+import io.lazuli.spec.web.RelayAccess;
+import io.lazuli.spec.web.TrafficState;
+import io.lazuli.spec.web.WebCatalog;
+import io.lazuli.spec.web.WebInstance;
+import io.lazuli.spec.web.WebPublisherProtocol;
+import io.lazuli.spec.web.WebReport;
+import io.lazuli.spec.web.WebRoleInfo;
+
+/** Messages of this module that travel between nodes: 1300–1399, 2100–2199, 2700–2799. A number never changes its meaning. */
+public final class HostWireCatalog implements WireCatalog {
+
+    @Override
+    public void register(Registrar registrar) {
+        registrar
+                .message(1300, InstanceKey.class)
+                .message(1301, InstanceSpec.class)
+                .message(1302, InstanceState.class)
+                .message(1303, InstanceStatus.class)
+                .message(1304, Isolation.class)
+                .message(1305, RoleKind.class)
+                .message(1306, NodeReport.class)
+                .message(1307, NodeAgentProtocol.Assign.class)
+                .message(1308, NodeAgentProtocol.PeerInfo.class)
+                .message(1309, NodeAgentProtocol.Report.class)
+                .message(1310, NodeAgentProtocol.ReadLog.class)
+                .message(1311, NodeAgentProtocol.LogPage.class)
+                .message(1312, PackageManifest.class)
+                .message(1313, RoleManifest.class)
+                .message(1314, RoleOptions.class)
+                .message(1315, Route.class)
+                .message(1316, WebRoleInfo.class)
+                .message(1317, WebInstance.class)
+                .message(1318, WebCatalog.class)
+                .message(1319, WebReport.class)
+                .message(1320, WebPublisherProtocol.Poll.class)
+                .message(1321, WebPublisherProtocol.Release.class)
+                .message(1322, NodeAgentProtocol.Suspend.class)
+                .message(1323, CatalogId.class)
+                .message(1324, WebPublisherProtocol.FetchCatalog.class)
+                .message(1330, QueueOptions.class)
+                .message(1331, EntityOptions.class)
+                .message(1332, CallableRole.class)
+                .message(1333, Tenancy.class)
+                .message(1334, SecretRef.class)
+                .message(1335, NodeAgentProtocol.TrySandbox.class)
+                .message(1336, NodeAgentProtocol.Purge.class)
+                .message(1337, WebOptions.class)
+                .message(1338, DatabaseRef.class)
+                .message(2700, HttpProtocol.class)
+                .message(2701, GatewayPolicy.class)
+                .message(2702, RequestLimits.class)
+                .message(2703, TrafficState.class)
+                .message(2710, PageFile.class)
+                .message(2190, NetworkOptions.class)
+                .message(2191, PublicPort.class)
+                .message(2192, Exposure.class)
+                .message(2193, NodeAgentProtocol.TryNetwork.class)
+                .message(2194, NodeAgentProtocol.ApplyNetworkPolicy.class)
+                .message(2195, VolumeMount.class)
+                .message(2196, VolumeOptions.class)
+                .message(2197, VolumeVersion.class)
+                .message(2166, ImageOptions.class)
+                .message(2167, ImageProcess.class)
+                .message(2168, ImageHealth.class)
+                .message(2169, ImageSupport.class)
+                .message(2179, RelayAccess.class)
+                .message(2180, Sizing.class)
+                .message(2181, ScaleRule.class)
+                .message(2182, Resources.class)
+                .message(2183, IdentityOptions.class)
+                .message(2184, SignInRule.class)
+                .message(2185, SignInRule.Mode.class)
+                .message(1380, ProgramSearch.Program.class)
+                .message(1381, ProgramSearch.Need.class)
+                .message(1382, ProgramSearch.ReadNeeds.class)
+                .message(1383, ProgramSearch.Needs.class)
+                .message(1384, ProgramSearch.FindMissing.class)
+                .message(1385, ProgramSearch.Missing.class)
+                .message(2160, UnsavedPath.class)
+                .message(2161, UnsavedPath.Kind.class)
+                .message(2162, UnsavedSearch.Replaced.class)
+                .message(2163, UnsavedSearch.Request.class)
+                .message(2164, UnsavedSearch.Finding.class)
+                .message(2165, UnsavedSearch.Reply.class)
+                .message(2100, GatewayDemand.Ask.class)
+                .message(2101, GatewayDemand.Report.class)
+                .message(2102, GatewayDemand.RoleRequests.class)
+                .message(2120, NodeCapacity.class)
+                .message(2121, NodeAgentProtocol.ReadUse.class)
+                .message(2122, NodeUse.class)
+                .message(2123, NodeUse.InstanceUse.class);
+    }
+}

@@ -1,0 +1,184 @@
+package io.lazuli.spec.conf;
+
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigValue;
+import io.lazuli.kernel.SettingsReader;
+import io.lazuli.packing.ApplicationLayer;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleManifest;
+import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.role.VolumeMount;
+import io.lazuli.spec.role.VolumeOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Reads the keys of a role in {@code service.conf} that become its {@link VolumeOptions}. */
+public final class VolumeConf {
+
+    public static final String VOLUMES = "volumes";
+    public static final String VOLUMES_OF = "volumes-of";
+    public static final String UPDATE = "update";
+    public static final String STOP_FIRST = "stop-first";
+    public static final String PATH = "path";
+    public static final String SIZE = "size";
+    /** Versions before format level 25 know none of them. */
+    public static final List<String> KEYS = List.of(VOLUMES, VOLUMES_OF, UPDATE);
+    /** A key that is set by hand. Without an inner key its value is on or off. */
+    public static final Pattern OF_VOLUME = Pattern.compile(
+            "(?<entry>volumes\\.(?<name>" + ServiceConf.NAME_REGEX + "))(\\.(?<inner>path|size))?");
+    public static final Set<String> OFF = Set.of("off", "false", "no");
+
+    static final Set<String> ON = Set.of("on", "true", "yes");
+
+    private static final String EXAMPLE = "volumes { data { path = \"data\", size = 10G } }";
+
+    private VolumeConf() {}
+
+    /**
+     * @param keys the object that {@code role} reads
+     * @param declared the paths that the role's image has as {@code VOLUME}
+     */
+    static VolumeOptions options(
+            ConfigObject keys, SettingsReader role, RoleKind kind, RoleOptions options, List<String> declared) {
+        List<VolumeMount> mounts = role.has(VOLUMES) ? mounts(keys.get(VOLUMES), role, options, declared) : List.of();
+        if (options.hasImage() && kind != RoleKind.JOB) {
+            mounts = ImageVolumes.added(mounts, keys.get(VOLUMES) instanceof ConfigObject block ? block.keySet() : Set.of(),
+                    declared, options.image().files().keySet());
+        } else if (!mounts.isEmpty()) {
+            obstacle(kind, options).ifPresent(problem -> {
+                throw role.wrong(VOLUMES, problem);
+            });
+        }
+        if (role.has(VOLUMES_OF) && kind != RoleKind.JOB) {
+            throw role.wrong(VOLUMES_OF, "is only for kind = job, because instances share no volume; give it its own 'volumes'");
+        }
+        if (role.has(UPDATE) && kind == RoleKind.JOB) {
+            throw role.wrong(UPDATE, "a job has no instances that an update could stop; remove this key");
+        }
+        return new VolumeOptions(mounts, role.has(UPDATE) && role.oneOf(UPDATE, STOP_FIRST, "default").equals(STOP_FIRST), "", 0);
+    }
+
+    /** Says why such a role cannot have volumes, and what to do. */
+    public static Optional<String> obstacle(RoleKind kind, RoleOptions options) {
+        if (options.web().servesSite()) {
+            return Optional.of("a static site writes no files, so it cannot have a volume; put the files into its package");
+        }
+        if (!options.isProgram()) {
+            return Optional.of("a class cannot have a volume; keep its data in blobs, tables or a database, "
+                    + "or run it as a program with 'command'");
+        }
+        if (kind == RoleKind.JOB) {
+            return Optional.of("a job has no volume of its own; give it to a role with instances, and the job volumes-of = ROLE");
+        }
+        return options.sizing().scale().max() <= 1 ? Optional.empty() : Optional.of("instances share no volume, so a scale rule "
+                + "must not add any; set scale.max = 1, or replace the rule by a fixed count");
+    }
+
+    /** Gives jobs the volumes that they use. The roles have their positions in {@code before-update} already. */
+    static List<RoleManifest> withOwners(SettingsReader top, List<RoleManifest> roles) {
+        List<RoleManifest> owners = roles.stream().filter(role -> role.options().volumes().hasMounts()).toList();
+        return roles.stream().map(role -> owner(top.under("roles." + role.name()), role, owners)
+                .map(owner -> role.withOptions(role.options().withVolumes(owner.options().volumes().ownedBy(owner.name(), 0))))
+                .orElse(role)).toList();
+    }
+
+    private static Optional<RoleManifest> owner(SettingsReader keys, RoleManifest job, List<RoleManifest> owners) {
+        boolean program = job.options().isProgram();
+        if (!keys.has(VOLUMES_OF)) {
+            // The volume of an image is mostly that of a server, which a migration needs running.
+            List<RoleManifest> folders = owners.stream().filter(owner -> !owner.options().hasOwnImage())
+                    .filter(owner -> owner.options().hasImage() == job.options().hasImage()).toList();
+            return program && !job.options().hasOwnImage() && job.options().beforeUpdate() > 0 && !folders.isEmpty()
+                    ? Optional.of(defaultOwner(keys, job, folders)) : Optional.empty();
+        }
+        String named = keys.stringOrEmpty(VOLUMES_OF);
+        if (named.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!program) {
+            throw keys.wrong(VOLUMES_OF, "a class cannot use a volume; run the job as a program with 'command'");
+        }
+        boolean image = job.options().hasImage();
+        if (owners.stream().anyMatch(owner -> owner.name().equals(named) && owner.options().hasImage() != image)) {
+            throw keys.wrong(VOLUMES_OF, "the files of an image have other owners than those of a program; give an 'image' to"
+                    + " both the job and '" + named + "', or to neither");
+        }
+        return Optional.of(owners.stream().filter(owner -> owner.name().equals(named)).findAny().orElseThrow(() ->
+                keys.wrong(VOLUMES_OF, "'" + named + "' is no role with volumes; "
+                        + (owners.isEmpty() ? "give it one" : "name one of " + names(owners)) + ", or write \"\" for none")));
+    }
+
+    private static RoleManifest defaultOwner(SettingsReader keys, RoleManifest job, List<RoleManifest> owners) {
+        List<RoleManifest> likely = owners.stream().filter(owner -> owners.size() == 1 || owner.kind() == RoleKind.WEB).toList();
+        if (likely.size() != 1) {
+            throw keys.wrong(VOLUMES_OF, "is needed, because the job runs before updates and several roles have volumes ("
+                    + names(owners) + "); name one, as in --key " + job.name() + ".volumes-of=" + owners.getFirst().name()
+                    + ", or write \"\" for none");
+        }
+        return likely.getFirst();
+    }
+
+    private static String names(List<RoleManifest> roles) {
+        return roles.stream().map(RoleManifest::name).collect(Collectors.joining(", "));
+    }
+
+    private static List<VolumeMount> mounts(ConfigValue value, SettingsReader role, RoleOptions options, List<String> declared) {
+        if (!(value instanceof ConfigObject block)) {
+            throw role.wrong(VOLUMES, "must give each volume a name, as in " + EXAMPLE);
+        }
+        List<VolumeMount> mounts = new ArrayList<>();
+        new TreeMap<>(block).forEach((name, keys) -> mount(name, keys, role, options, declared).ifPresent(mounts::add));
+        if (mounts.size() > PackageLimits.MAX_VOLUMES_PER_ROLE) {
+            throw role.wrong(VOLUMES, "can have at most " + PackageLimits.MAX_VOLUMES_PER_ROLE + " entries, not " + mounts.size()
+                    + "; use one volume for a directory that has several of them");
+        }
+        for (VolumeMount one : mounts) {
+            if (options.image().files().containsKey(one.path())) {
+                throw role.wrong(VOLUMES, "'" + one.name() + "' and 'files' both have " + one.path() + "; keep only one of them");
+            }
+            mounts.stream().filter(other -> !other.equals(one) && overlap(one, other, options)).findFirst().ifPresent(other -> {
+                throw role.wrong(VOLUMES, "'" + one.name() + "' at " + one.path() + " and '" + other.name() + "' at "
+                        + other.path() + " overlap; keep only one of them");
+            });
+        }
+        return mounts;
+    }
+
+    /** Whether they have the same path, or one lies in the other. Those of an image may lie in each other. */
+    public static boolean overlap(VolumeMount one, VolumeMount other, RoleOptions role) {
+        return role.hasImage() ? one.path().equals(other.path())
+                : VolumePaths.contains(one.path(), other.path()) || VolumePaths.contains(other.path(), one.path());
+    }
+
+    /** Empty for {@code off}, with which a deployment takes back a volume of its package. */
+    private static Optional<VolumeMount> mount(
+            String name, ConfigValue value, SettingsReader role, RoleOptions options, List<String> declared) {
+        if (!name.matches(ServiceConf.NAME_REGEX)) {
+            throw role.wrong(VOLUMES, "the name of a volume must have 1 to 63 characters: a-z, 0-9 and inner hyphens, not '"
+                    + name + "'; its directory goes into 'path', as in " + EXAMPLE);
+        }
+        SettingsReader block = role.under(VOLUMES);
+        if (value instanceof ConfigObject keys) {
+            keys.keySet().stream().filter(key -> !key.equals(PATH) && !key.equals(SIZE)).sorted().findFirst().ifPresent(key -> {
+                throw block.wrong(name, "has the unknown key '" + key + "'; known are path, size");
+            });
+        } else if (OFF.contains(String.valueOf(value.unwrapped()))) {
+            return Optional.empty();
+        } else if (!ON.contains(String.valueOf(value.unwrapped()))) {
+            throw block.wrong(name, "must be on, off or a block with 'path' and 'size', as in " + EXAMPLE);
+        }
+        SettingsReader volume = block.under(name);
+        long sizeBytes = volume.has(SIZE) ? volume.bytesIn(SIZE, PackageLimits.MIN_VOLUME_BYTES, PackageLimits.MAX_VOLUME_BYTES)
+                : PackageLimits.DEFAULT_VOLUME_BYTES;
+        String path = options.hasOwnImage() ? ImageVolumes.path(volume, name, declared)
+                : volume.has(PATH) ? VolumePaths.read(volume, PATH) : name;
+        VolumeMount mount = new VolumeMount(name, path, sizeBytes);
+        return Optional.of(options.image().holdsApplication() && mount.isInPackage()
+                ? new VolumeMount(name, ApplicationLayer.DIRECTORY + "/" + path, sizeBytes) : mount);
+    }
+}

@@ -1,0 +1,20 @@
+package io.lazuli.spec.role;
+
+import java.util.List;
+
+/**
+ * How a role's process differs from that of its image. An empty text leaves the image's value.
+ *
+ * @param replacesEntrypoint whether {@code entrypoint} applies, even if it is empty. The image's command is then dropped
+ * @param user as {@code USER} or {@code USER:GROUP}, by name or number
+ * @param stopSignal a name such as {@code SIGQUIT}, or a number
+ */
+public record ImageProcess(
+        boolean replacesEntrypoint, List<String> entrypoint, String workingDirectory, String user, String stopSignal) {
+
+    public static final ImageProcess OF_IMAGE = new ImageProcess(false, List.of(), "", "", "");
+
+    public ImageProcess {
+        entrypoint = List.copyOf(entrypoint);
+    }
+}

@@ -1,0 +1,34 @@
+package io.lazuli.spec.role;
+
+import java.util.List;
+
+/**
+ * What a package can say of a role from the format level {@code VOLUMES} on.
+ *
+ * @param mounts sorted by name. A job has those of its owner
+ * @param stopFirst whether the role has {@code update = stop-first}
+ * @param ownerRole of a job or another run: the role whose volumes it uses. It is empty for instances
+ * @param ownerIndex the instance of that role; a run may have another than its job
+ */
+public record VolumeOptions(List<VolumeMount> mounts, boolean stopFirst, String ownerRole, int ownerIndex) {
+
+    public static final VolumeOptions NONE = new VolumeOptions(List.of(), false, "", 0);
+
+    public VolumeOptions {
+        mounts = List.copyOf(mounts);
+    }
+
+    public boolean hasMounts() {
+        return !mounts.isEmpty();
+    }
+
+    /** Whether an instance must have ended before its successor starts. */
+    public boolean forbidsOverlap() {
+        return stopFirst || hasMounts();
+    }
+
+    /** For a run that uses the volumes of this instance. */
+    public VolumeOptions ownedBy(String role, int index) {
+        return new VolumeOptions(mounts, false, role, index);
+    }
+}

@@ -1,0 +1,4 @@
+package io.lazuli.spec.web;
+
+/** The domain below which each deployment has its default host name; empty if there is none. */
+public record CloudDomain(String name) {}
