@@ -174,8 +174,8 @@ final class RoleKeyOutcomes {
             earlier = parts[parts.length - 1];
             String line = "= " + String.join(" | ", group.getValue()) + " -> " + parts[0] + hand;
             boolean spread = lines.isEmpty() && one.verb().equals("key");
-            lines.addAll(!spread ? List.of(line) : List.of(line.replaceAll(" \\| (?=(stored|level) .* \\|\\| )| \\|\\| ", "\n    ")
-                    .split("\n")));
+            lines.addAll(!spread ? List.of(line)
+                    : List.of(line.replaceAll(" \\| (?=(stored|level) .* \\|\\| )| \\|\\| ", "\n    ").split("\n")));
         }
         return lines;
     }

@@ -26,6 +26,7 @@ import io.lazuli.packing.PackedZip;
 import io.lazuli.spec.conf.InvalidPackageException;
 import io.lazuli.spec.conf.PackageDescription;
 import io.lazuli.spec.conf.PackageManifest;
+import io.lazuli.spec.conf.RoleKeyTable;
 import io.lazuli.spec.conf.RoleKeys;
 import io.lazuli.spec.conf.RoleQuantities;
 import io.lazuli.spec.instance.InstanceKey;
@@ -126,9 +127,8 @@ final class RoleKeysAdapter implements AutoCloseable {
     }
 
     /** The keys of a role, without those within blocks. */
-    Set<String> roleKeys() throws Exception {
-        Collection<?> keys = (Collection<?>) constant(type("ServiceConf"), "ROLE_KEYS");
-        return new TreeSet<>(keys.stream().map(String.class::cast).toList());
+    Set<String> roleKeys() {
+        return RoleKeyTable.namesIn("");
     }
 
     List<String> settableKeys() {
@@ -230,7 +230,9 @@ final class RoleKeysAdapter implements AutoCloseable {
 
     String toWire(Object message) throws Exception {
         ByteBuffer written = (ByteBuffer) call(wireCodec, "write", message);
-        return HexFormat.of().formatHex(written.array(), 0, written.limit());
+        byte[] bytes = new byte[written.remaining()];
+        written.get(bytes);
+        return HexFormat.of().formatHex(bytes);
     }
 
     Object fromWire(String hex) throws Exception {

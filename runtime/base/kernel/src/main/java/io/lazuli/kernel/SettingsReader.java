@@ -19,7 +19,7 @@ import java.util.function.Function;
  *
  * <p>Every method throws {@link SettingsException} with the key's full name and what is allowed. Ranges are inclusive.
  */
-public final class SettingsReader {
+public class SettingsReader {
 
     private final Config config;
     private final String prefix;
@@ -29,7 +29,8 @@ public final class SettingsReader {
         this(config, "");
     }
 
-    private SettingsReader(Config config, String prefix) {
+    /** @param prefix the path that keys are relative to, with a dot at its end */
+    protected SettingsReader(Config config, String prefix) {
         this.config = config;
         this.prefix = prefix;
     }

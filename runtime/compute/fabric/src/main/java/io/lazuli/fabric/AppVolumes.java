@@ -34,7 +34,7 @@ final class AppVolumes {
         for (RoleSpec role : target) {
             mountsOfPackage(role).filter(mount -> !exists(role.name(), mount, current, stored))
                     .forEach(mount -> freePath(role, mount).ifPresent(path -> keys
-                            .computeIfAbsent(role.name(), any -> new TreeMap<>()).put(VolumeKeys.pathKey(mount.name()), path)));
+                            .computeIfAbsent(role.name(), any -> new TreeMap<>()).put(VolumeConf.pathKey(mount.name()), path)));
         }
         return Overrides.ofKeys(keys);
     }
@@ -43,7 +43,7 @@ final class AppVolumes {
     static Overrides withoutStaleKeys(Overrides earlier, PackageManifest previous, PackageManifest next) {
         List<String> stale = new ArrayList<>();
         previous.roles().forEach(role -> role.options().volumes().mounts().forEach(mount -> {
-            String key = Overrides.key(role.name(), Overrides.KEYS + VolumeKeys.pathKey(mount.name()));
+            String key = Overrides.key(role.name(), Overrides.KEYS + VolumeConf.pathKey(mount.name()));
             boolean stays = next.role(role.name()).stream().flatMap(found -> found.options().volumes().mounts().stream())
                     .anyMatch(other -> other.name().equals(mount.name()) && other.path().equals(mount.path()));
             if (!stays && inPackage(mount).filter(path -> path.equals(earlier.values().get(key))).isPresent()) {

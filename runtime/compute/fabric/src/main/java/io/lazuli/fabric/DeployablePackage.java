@@ -13,31 +13,21 @@ import io.lazuli.host.packages.RolePackage;
 import io.lazuli.host.site.PackagePages;
 import io.lazuli.host.site.ZipSource;
 import io.lazuli.kernel.Failures;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.FileDigest;
-import io.lazuli.spec.conf.GatewayConf;
-import io.lazuli.spec.conf.IdentityConf;
-import io.lazuli.spec.conf.ImageConf;
 import io.lazuli.spec.conf.InvalidPackageException;
-import io.lazuli.spec.conf.NetworkConf;
 import io.lazuli.spec.conf.PackageManifest;
 import io.lazuli.spec.conf.ProgramCommand;
+import io.lazuli.spec.conf.RoleFeature;
 import io.lazuli.spec.conf.RoleKeys;
-import io.lazuli.spec.conf.VolumeConf;
-import io.lazuli.spec.conf.WorkflowConf;
+import io.lazuli.spec.conf.RoleLevels;
 import io.lazuli.spec.instance.Tenancy;
 import io.lazuli.spec.role.DatabaseRef;
 import io.lazuli.spec.role.DatabaseVariables;
-import io.lazuli.spec.role.IdentityOptions;
 import io.lazuli.spec.role.ImageOptions;
 import io.lazuli.spec.role.RoleKind;
-import io.lazuli.spec.role.RoleOptions;
 import io.lazuli.spec.role.RoleSpec;
 import io.lazuli.spec.role.Route;
 import io.lazuli.spec.role.SecretRef;
-import io.lazuli.spec.role.Sizing;
-import io.lazuli.spec.role.VolumeOptions;
-import io.lazuli.spec.role.WebOptions;
 import io.lazuli.spec.web.Exposure;
 import io.lazuli.spec.web.WebRoleInfo;
 import java.io.IOException;
@@ -45,6 +35,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -150,129 +141,20 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
-        if (hasGatewayKeys() || routesNeedGatewayLevel()) {
-            return FormatLevel.GATEWAY;
-        }
-        if (roles.stream().anyMatch(role -> !role.options().image().equals(ImageOptions.NONE))
-                || overrides.keys().values().stream().flatMap(keys -> keys.keySet().stream()).anyMatch(ImageConf::isKey)) {
-            return FormatLevel.IMAGES;
-        }
-        if (roles.stream().anyMatch(role -> !role.options().volumes().equals(VolumeOptions.NONE))
-                || overrides.keys().values().stream().flatMap(keys -> keys.keySet().stream())
-                        .anyMatch(key -> VolumeConf.KEYS.stream().anyMatch(key::startsWith))) {
-            return FormatLevel.VOLUMES;
-        }
-        if (roles.stream().anyMatch(RoleSpec::needsNetwork) || overrides.keys().values().stream()
-                .flatMap(keys -> keys.keySet().stream()).anyMatch(key -> NetworkConf.KEYS.stream().anyMatch(key::startsWith))) {
-            return FormatLevel.NETWORKS;
-        }
-        if (roles.stream().anyMatch(role -> role.options().holdsOnException())
-                || overrides.keys().values().stream().anyMatch(keys -> keys.containsKey(WorkflowConf.HOLD_ON_EXCEPTION))) {
-            return FormatLevel.REWIND;
-        }
-        if (databases().stream().anyMatch(DatabaseRef::hasLogin)) {
-            return FormatLevel.DATABASE_OPTIONS;
-        }
-        if (roles.stream().anyMatch(role -> !role.options().identity().signIn().origins().isEmpty())
-                || overrides.keys().values().stream().anyMatch(keys -> keys.containsKey(IdentityConf.ORIGINS))) {
-            return FormatLevel.ISOLATION;
-        }
-        if (roles.stream().anyMatch(role -> role.options().queue().takesBlobs())) {
-            return FormatLevel.SYNC;
-        }
-        if (databases().stream().anyMatch(DatabaseRef::isBound)) {
-            return FormatLevel.REPORTS;
-        }
-        if (roles.stream().anyMatch(role -> !role.options().identity().equals(IdentityOptions.NONE))
-                || overrides.keys().values().stream().anyMatch(keys -> IdentityConf.KEYS.stream().anyMatch(keys::containsKey))) {
-            return FormatLevel.IDENTITIES;
-        }
-        if (!databases().isEmpty() || overrides.keys().containsKey(Overrides.ALL_ROLES)) {
-            return FormatLevel.DATABASES;
-        }
-        if (roles.stream().anyMatch(role -> !role.options().sizing().equals(Sizing.NONE))
-                || overrides.keys().values().stream().anyMatch(keys -> keys.containsKey("rebalance"))) {
-            return FormatLevel.SCALING;
-        }
-        if (!overrides.keys().isEmpty() || roles.stream().anyMatch(role -> !role.options().web().equals(WebOptions.NONE))) {
-            return FormatLevel.APPLICATIONS;
-        }
-        if (!overrides.secrets().isEmpty() || overrides.settings().containsKey(Overrides.ALL_ROLES)) {
-            return FormatLevel.TEAMS;
-        }
-        if (roles.stream().anyMatch(role -> role.kind() == RoleKind.WORKFLOW)) {
-            return FormatLevel.WORKFLOWS;
-        }
-        if (roles.stream().anyMatch(role -> role.options().entity().pipelined())) {
-            return FormatLevel.BATCHES;
-        }
-        if (roles.stream().anyMatch(role -> role.kind() == RoleKind.QUEUE || role.kind() == RoleKind.ENTITY)) {
-            return FormatLevel.ROLE_STATE;
-        }
-        if (!overrides.memoryMib().isEmpty() || roles.stream().anyMatch(role -> role.kind() == RoleKind.JOB || role.options().maxUnavailable() > 0)) {
-            return FormatLevel.UPDATES;
-        }
-        return roles.stream().allMatch(role -> role.options().equals(RoleOptions.NONE)) ? FormatLevel.FIRST : FormatLevel.WEB_ROLES;
-    }
-
-    private boolean hasGatewayKeys() {
-        return roles.stream().anyMatch(role -> role.options().web().hasGatewayKeys())
-                || overrides.keys().values().stream().flatMap(keys -> keys.keySet().stream()).anyMatch(GatewayConf::isKey);
+        return newestFeature().level();
     }
 
     /** What needs that level, for people. */
     String feature() {
-        if (hasGatewayKeys()) {
-            return "the keys for the gateway, such as protocol and compression, which need format level " + FormatLevel.GATEWAY;
-        }
-        if (routesNeedGatewayLevel()) {
-            return Route.OF_GATEWAY_LEVEL + ", which need format level " + FormatLevel.GATEWAY;
-        }
-        if (formatLevel() == FormatLevel.IMAGES) {
-            return "images and the keys depends-on and starts-after, which need format level " + FormatLevel.IMAGES;
-        }
-        if (formatLevel() == FormatLevel.VOLUMES) {
-            return "volumes and the key update, which need format level " + FormatLevel.VOLUMES;
-        }
-        if (formatLevel() == FormatLevel.NETWORKS) {
-            return "the keys ports, publish, private and client-networks, which need format level " + FormatLevel.NETWORKS;
-        }
-        if (formatLevel() == FormatLevel.REWIND) {
-            return "the key hold-on-exception, which needs format level " + FormatLevel.REWIND;
-        }
-        if (formatLevel() == FormatLevel.DATABASE_OPTIONS) {
-            return "a login in the name of a database, which needs format level " + FormatLevel.DATABASE_OPTIONS;
-        }
-        if (formatLevel() == FormatLevel.ISOLATION) {
-            return "the key sign-in-origins, which needs format level " + FormatLevel.ISOLATION;
-        }
-        if (formatLevel() == FormatLevel.SYNC) {
-            return "the key blobs, which needs format level " + FormatLevel.SYNC;
-        }
-        if (formatLevel() == FormatLevel.REPORTS) {
-            return "--database, which needs format level " + FormatLevel.REPORTS;
-        }
-        if (formatLevel() == FormatLevel.IDENTITIES) {
-            return "the keys identity and sign-in, which need format level " + FormatLevel.IDENTITIES;
-        }
-        if (formatLevel() == FormatLevel.DATABASES) {
-            return "the key databases, which needs format level " + FormatLevel.DATABASES;
-        }
-        if (formatLevel() == FormatLevel.SCALING) {
-            return "the keys scale, resources and rebalance, which need format level " + FormatLevel.SCALING;
-        }
-        if (formatLevel() == FormatLevel.APPLICATIONS) {
-            return "what this package or its keys use, which needs format level " + FormatLevel.APPLICATIONS;
-        }
-        if (formatLevel() == FormatLevel.TEAMS) {
-            return "secrets and settings for a whole deployment, which need format level " + FormatLevel.TEAMS;
-        }
-        return formatLevel() == FormatLevel.WORKFLOWS
-                ? "roles of kind workflow, which need format level " + FormatLevel.WORKFLOWS : "what this package uses";
+        return newestFeature().atDeploy();
     }
 
-    private boolean routesNeedGatewayLevel() {
-        return roles.stream().anyMatch(role -> Route.needGatewayLevel(role.options().routes()));
+    private RoleFeature newestFeature() {
+        boolean ofTeams = !overrides.secrets().isEmpty() || overrides.settings().containsKey(Overrides.ALL_ROLES);
+        RoleFeature ofFlags = ofTeams ? RoleFeature.SECRETS
+                : overrides.memoryMib().isEmpty() ? RoleFeature.FIRST : RoleFeature.UPDATES;
+        return Stream.concat(Stream.of(ofFlags), RoleLevels.ofVersion(roles, overrides.keys()))
+                .max(Comparator.comparingInt(RoleFeature::level)).orElseThrow();
     }
 
     static void checkRoutes(List<WebRoleInfo> webRoles, Set<String> routedRoles) {

@@ -39,11 +39,11 @@ record ImageVolumeChanges(List<RoleSpec> current, Overrides earlier, Map<String,
         }
 
         String pathKey() {
-            return Overrides.key(role, Overrides.KEYS + VolumeKeys.pathKey(mount.name()));
+            return Overrides.key(role, Overrides.KEYS + VolumeConf.pathKey(mount.name()));
         }
 
         String switchKey() {
-            return Overrides.key(role, Overrides.KEYS + VolumeKeys.switchKey(mount.name()));
+            return Overrides.key(role, Overrides.KEYS + VolumeConf.switchKey(mount.name()));
         }
 
         /** As the flags name it. */
@@ -123,7 +123,7 @@ record ImageVolumeChanges(List<RoleSpec> current, Overrides earlier, Map<String,
             }
         });
         paths.entrySet().removeIf(volume -> !volume.getValue().equals(pinned.path())
-                || VolumeConf.OFF.contains(keys.getOrDefault(VolumeKeys.switchKey(volume.getKey()), "")));
+                || VolumeConf.OFF.contains(keys.getOrDefault(VolumeConf.switchKey(volume.getKey()), "")));
         String name = pinned.mount().name();
         if (paths.remove(name) != null && !paths.isEmpty()) {
             throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "role '" + pinned.role() + "' has the data of "

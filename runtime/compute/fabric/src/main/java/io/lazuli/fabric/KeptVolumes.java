@@ -51,14 +51,14 @@ final class KeptVolumes {
                     && !role.options().image().files().containsKey(mount.path())
                     && mounts.stream().noneMatch(other -> VolumeConf.overlap(mount, other, role.options()))) {
                 mounts.add(mount);
-                keysOf(role).putAll(VolumeKeys.of(mount));
+                keysOf(role).putAll(VolumeConf.keysOf(mount));
                 // Without its own keys, a VOLUME within the kept volume would count as covered, and start without its data.
                 role.ownVolumes().stream().filter(inner -> inner.path().startsWith(mount.path() + "/"))
-                        .forEach(inner -> VolumeKeys.of(inner).forEach(keysOf(role)::putIfAbsent));
+                        .forEach(inner -> VolumeConf.keysOf(inner).forEach(keysOf(role)::putIfAbsent));
                 warnings.add("role '" + role.name() + "' keeps its volume '" + mount.name() + "', which that version lacks; "
                         + "'lazuli set' with --no-volume " + role.name() + "." + mount.name() + " takes it away");
             } else if (earlier.filter(old -> old.sizeBytes() < mount.sizeBytes()).isPresent()) {
-                keysOf(role).put(VolumeKeys.sizeKey(mount.name()), VolumeKeys.exactSize(mount.sizeBytes()));
+                keysOf(role).put(VolumeConf.sizeKey(mount.name()), VolumeConf.exactSize(mount.sizeBytes()));
                 warnings.add("volume '" + mount.name() + "' of role '" + role.name() + "' keeps its larger size of "
                         + Sizes.format(mount.sizeBytes()) + ", by a key that 'lazuli config' shows");
             }

@@ -7,34 +7,16 @@ import io.lazuli.fabric.api.UpdateService.Change;
 import io.lazuli.fabric.api.UpdateService.Difference;
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.deployment.VersionSpec;
-import io.lazuli.role.delivery.QueueOptions;
-import io.lazuli.spec.conf.GatewayConf;
-import io.lazuli.spec.conf.NetworkConf;
 import io.lazuli.spec.conf.PackageManifest;
-import io.lazuli.spec.conf.VolumeConf;
-import io.lazuli.spec.conf.WorkflowConf;
+import io.lazuli.spec.conf.RoleComparison;
 import io.lazuli.spec.role.DatabaseRef;
-import io.lazuli.spec.role.EntityOptions;
-import io.lazuli.spec.role.IdentityOptions;
-import io.lazuli.spec.role.ImageHealth;
-import io.lazuli.spec.role.ImageOptions;
-import io.lazuli.spec.role.ImageProcess;
-import io.lazuli.spec.role.JobOptions;
-import io.lazuli.spec.role.NetworkOptions;
-import io.lazuli.spec.role.PublicPort;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleOptions;
 import io.lazuli.spec.role.RoleSpec;
 import io.lazuli.spec.role.Route;
-import io.lazuli.spec.role.ScaleRule;
-import io.lazuli.spec.role.SignInRule;
-import io.lazuli.spec.role.Sizing;
-import io.lazuli.spec.role.VolumeOptions;
-import io.lazuli.spec.role.WebOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -175,8 +157,7 @@ final class RoleValues {
     }
 
     private static Map<String, String> described(VersionSpec version) {
-        Map<String, String> values = new HashMap<>(settable(version.roles()).values());
-        values.putAll(Overrides.ofSecrets(byRole(version.roles(), RoleSpec::secrets)).values());
+        Map<String, String> values = new HashMap<>(Overrides.ofSecrets(byRole(version.roles(), RoleSpec::secrets)).values());
         values.put("package", version.packageDigest());
         for (DatabaseRef database : RoleSpec.databasesOf(version.roles())) {
             values.merge(Overrides.key(Overrides.ALL_ROLES, Overrides.DATABASES), database.knownAs(),
@@ -186,139 +167,11 @@ final class RoleValues {
             }
         }
         for (RoleSpec role : version.roles()) {
-            values.remove(Overrides.key(role.name(), Overrides.ROUTES), "");
+            RoleComparison.values(role).forEach((property, value) -> values.put(Overrides.key(role.name(), property), value));
             if (role.scaleRule().isSet() && !version.overrides().counts().containsKey(role.name())) {
                 values.remove(Overrides.key(role.name(), Overrides.INSTANCES));
             }
-            described(role).forEach((property, value) -> values.put(Overrides.key(role.name(), property), value));
         }
         return values;
-    }
-
-    /** Without what its package does not say. */
-    private static Map<String, String> described(RoleSpec role) {
-        RoleOptions options = role.options();
-        Map<String, String> values = new HashMap<>();
-        values.put("kind", role.kind().name().toLowerCase(Locale.ROOT));
-        values.put("isolation", role.isolation().name().toLowerCase(Locale.ROOT));
-        values.put("class", options.web().servesSite() ? "" : role.roleClass());
-        values.put("command", options.web().runsWar() ? "" : String.join(" ", options.command()));
-        values.put("health", options.healthPath());
-        values.put(Overrides.MEMORY, role.memoryMib() + " MiB");
-        values.put("stop-timeout", role.stopTimeoutMillis() + " ms");
-        values.put("start-timeout", unlessZero(options.startTimeoutMillis(), " ms"));
-        values.put("heartbeat", unlessZero(options.heartbeatTimeoutMillis(), " ms"));
-        values.put("max-unavailable", unlessZero(options.maxUnavailable(), ""));
-        values.put("before-update", unlessZero(options.beforeUpdate(), ""));
-        values.put("concurrency", unlessZero(options.maxSteps(), ""));
-        values.put(WorkflowConf.HOLD_ON_EXCEPTION, options.holdsOnException() ? "true" : "");
-        values.putAll(described(options.web()));
-        values.putAll(GatewayConf.values(options.web()));
-        values.putAll(described(options.sizing()));
-        values.putAll(described(options.identity()));
-        values.putAll(described(options.network()));
-        values.putAll(described(options.volumes()));
-        values.putAll(described(options.image()));
-        if (role.kind() == RoleKind.JOB) {
-            JobOptions job = options.job();
-            values.putAll(Map.of("schedule", job.schedule(), "time-zone", job.timeZone(),
-                    "overlap", String.valueOf(job.overlap()),
-                    "retries", unlessZero(job.retries(), ""), "timeout", unlessZero(job.timeoutMillis(), " ms")));
-        }
-        if (role.kind() == RoleKind.ENTITY) {
-            EntityOptions entity = options.entity();
-            values.putAll(Map.of("http", String.join(", ", entity.httpCommands()), "state", entity.stateCommand(),
-                    "idle-timeout", entity.idleTimeoutMillis() + " ms", "max-live", String.valueOf(entity.maxLive()),
-                    "writes", entity.pipelined() ? "pipelined" : ""));
-        }
-        QueueOptions queue = options.queue();
-        if (!queue.equals(QueueOptions.NONE)) {
-            values.putAll(Map.of("queue", queue.name(), "concurrency", String.valueOf(queue.concurrency()),
-                    "max-attempts", String.valueOf(queue.maxAttempts()), "encoding", queue.base64() ? "base64" : "text",
-                    "retry-delay", queue.retryDelayMillis() + " ms",
-                    "visibility-timeout", queue.visibilityTimeoutMillis() + " ms", "blobs", queue.blobs()));
-        }
-        values.values().removeIf(String::isEmpty);
-        return values;
-    }
-
-    private static Map<String, String> described(Sizing sizing) {
-        Map<String, String> values = new HashMap<>(Map.of("resources.memory", unlessZero(sizing.resources().memoryMib(), " MiB"),
-                "resources.cpu", unlessZero(sizing.resources().cpuMillicores(), "m"),
-                "rebalance", sizing.pinned() ? "false" : ""));
-        ScaleRule rule = sizing.scale();
-        if (rule.isSet()) {
-            Map.of("min", String.valueOf(rule.min()), "max", String.valueOf(rule.max()), "queue", rule.queue(),
-                    "messages-per-instance", unlessZero(rule.messagesPerInstance(), ""),
-                    "requests-per-instance", unlessZero(rule.requestsPerInstance(), ""),
-                    "work-per-instance", unlessZero(rule.workPerInstance(), ""), "cpu-percent", unlessZero(rule.cpuPercent(), ""),
-                    "timetable", rule.timetable(), "time-zone", rule.timetable().isEmpty() ? "" : rule.timeZone(),
-                    "shrink-after", rule.shrinkAfterMillis() + " ms").forEach((key, value) -> values.put("scale." + key, value));
-        }
-        return values;
-    }
-
-    private static Map<String, String> described(WebOptions web) {
-        return Map.of("health-timeout", unlessZero(web.healthTimeoutMillis(), " ms"),
-                "health-interval", unlessZero(web.healthIntervalMillis(), " ms"), "health-statuses", web.healthStatuses(),
-                "affinity", web.cookieAffinity() ? "cookie" : web.runsWar() ? "none" : "",
-                "request-target", web.rawTarget() ? "raw" : "", "war", web.war(),
-                "sessions", web.storedSessions() ? "stored" : "",
-                "site", web.site(), "fallback", web.fallback());
-    }
-
-    private static Map<String, String> described(IdentityOptions identity) {
-        SignInRule rule = identity.signIn();
-        return Map.of("identity", identity.managed() ? "on" : "",
-                "sign-in", rule.isOn() ? rule.mode().name().toLowerCase(Locale.ROOT) : "",
-                "sign-in-groups", String.join(", ", rule.groups()), "sign-in-exempt", String.join(", ", rule.exempt()),
-                "sign-in-origins", String.join(", ", rule.origins()));
-    }
-
-    private static Map<String, String> described(NetworkOptions network) {
-        Map<String, String> values = new HashMap<>(Map.of(NetworkConf.PRIVATE, network.isPrivate() ? "true" : "",
-                NetworkConf.CLIENT_NETWORKS, String.join(", ", network.clientNetworks())));
-        network.ports().forEach((name, number) -> values.put(NetworkConf.PORTS + "." + name, number.toString()));
-        for (PublicPort port : network.published()) {
-            String key = NetworkConf.PUBLISH + "." + port.name();
-            values.put(key, String.valueOf(port.port()));
-            values.put(key + "." + NetworkConf.TLS, port.tlsHost());
-            values.put(key + "." + NetworkConf.PROXY_PROTOCOL, port.proxyProtocol() == 0 ? "" : "v" + port.proxyProtocol());
-            values.put(key + "." + NetworkConf.CLIENT_NETWORKS, String.join(", ", port.clientNetworks()));
-        }
-        return values;
-    }
-
-    private static Map<String, String> described(VolumeOptions volumes) {
-        Map<String, String> values = new HashMap<>(Map.of(
-                VolumeConf.UPDATE, volumes.stopFirst() ? VolumeConf.STOP_FIRST : "", VolumeConf.VOLUMES_OF, volumes.ownerRole()));
-        if (volumes.ownerRole().isEmpty()) {
-            volumes.mounts().forEach(mount -> values.putAll(VolumeKeys.of(mount)));
-        }
-        return values;
-    }
-
-    private static Map<String, String> described(ImageOptions image) {
-        ImageProcess process = image.process();
-        ImageHealth health = image.health();
-        Map<String, String> values = new HashMap<>(Map.of("image", image.reference(), "image.digest", image.digest(),
-                "image.architectures", String.join(", ", new TreeSet<>(image.manifests().keySet())),
-                "port", unlessZero(image.webPort(), ""), "any-port", image.anyPort() ? "true" : "",
-                "aliases", String.join(", ", image.aliases()), "depends-on", String.join(", ", image.dependsOn()),
-                "starts-after", String.join(", ", image.startsAfter()), "files.digest", image.filesDigest()));
-        boolean cleared = process.replacesEntrypoint() && process.entrypoint().isEmpty();
-        values.putAll(Map.of("entrypoint", cleared ? "[]" : String.join(" ", process.entrypoint()), "user", process.user(),
-                "working-directory", process.workingDirectory(), "stop-signal", process.stopSignal(),
-                "health-check", health.disabled() ? "off" : "", "health-check.command", String.join(" ", health.command()),
-                "health-check.interval", unlessZero(health.intervalMillis(), " ms"),
-                "health-check.timeout", unlessZero(health.timeoutMillis(), " ms"),
-                "health-check.start-period", unlessZero(health.startPeriodMillis(), " ms"),
-                "health-check.retries", unlessZero(health.retries(), "")));
-        image.files().forEach((target, source) -> values.put("files." + target, source));
-        return values;
-    }
-
-    private static String unlessZero(long number, String unit) {
-        return number == 0 ? "" : number + unit;
     }
 }

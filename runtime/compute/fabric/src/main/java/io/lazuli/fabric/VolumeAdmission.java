@@ -4,6 +4,8 @@ import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.kernel.config.Sizes;
+import io.lazuli.spec.conf.RoleComparison;
+import io.lazuli.spec.conf.VolumeConf;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleSpec;
 import io.lazuli.spec.role.VolumeMount;
@@ -48,7 +50,8 @@ final class VolumeAdmission {
      */
     static void checkStaging(List<RoleSpec> live, List<RoleSpec> staged) {
         Stream.concat(staged.stream(), live.stream())
-                .filter(role -> role.kind() == RoleKind.WEB || !role.outlivesPackage(live) || !role.outlivesPackage(staged))
+                .filter(role -> role.kind() == RoleKind.WEB || !RoleComparison.outlivesPackage(role, live)
+                        || !RoleComparison.outlivesPackage(role, staged))
                 .filter(role -> !role.ownVolumes().isEmpty()
                         || (role.kind() == RoleKind.WEB && role.options().volumes().stopFirst()))
                 .findFirst().ifPresent(role -> {
@@ -68,7 +71,7 @@ final class VolumeAdmission {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "volume " + volume.fullName() + " holds "
                         + Sizes.format(usedBytes) + ", so its size cannot be " + Sizes.format(mount.sizeBytes())
                         + "; delete files first, or keep its size with --volume " + volume.instance().role() + "." + mount.name()
-                        + ",size=" + VolumeKeys.exactSize(hadBytes));
+                        + ",size=" + VolumeConf.exactSize(hadBytes));
             });
         }
     }

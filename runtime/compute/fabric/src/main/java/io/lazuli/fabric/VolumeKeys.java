@@ -9,7 +9,6 @@ import io.lazuli.spec.conf.PackageManifest;
 import io.lazuli.spec.conf.VolumeConf;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleManifest;
-import io.lazuli.spec.role.VolumeMount;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,34 +22,13 @@ import java.util.stream.Stream;
 final class VolumeKeys {
 
     private static final String PREFIX = VolumeConf.VOLUMES + ".";
-    private static final List<String> UNITS = List.of("", "K", "M", "G", "T");
-    private static final int BITS_PER_UNIT = 10;
 
     private VolumeKeys() {}
-
-    /** The keys that give a role this volume. */
-    static Map<String, String> of(VolumeMount mount) {
-        return Map.of(PREFIX + mount.name(), "on", pathKey(mount.name()), mount.path(),
-                sizeKey(mount.name()), exactSize(mount.sizeBytes()));
-    }
-
-    static String sizeKey(String volume) {
-        return PREFIX + volume + "." + VolumeConf.SIZE;
-    }
-
-    static String pathKey(String volume) {
-        return PREFIX + volume + "." + VolumeConf.PATH;
-    }
-
-    /** Its value is on or off. */
-    static String switchKey(String volume) {
-        return PREFIX + volume;
-    }
 
     /** The path that a request gives this volume, with its role or without one, as it is written. */
     static Optional<String> givenPath(Overrides given, String role, String volume) {
         return Stream.of(role, Overrides.ALL_ROLES)
-                .map(one -> given.values().get(Overrides.key(one, Overrides.KEYS + pathKey(volume))))
+                .map(one -> given.values().get(Overrides.key(one, Overrides.KEYS + VolumeConf.pathKey(volume))))
                 .filter(Objects::nonNull).findFirst();
     }
 
@@ -58,11 +36,6 @@ final class VolumeKeys {
     static String flag(String role, String volume, String path) {
         return "--volume "
                 + ShellQuoting.quoteIfNeeded(role + "." + volume + (path.matches("(?s).*[:=].*") ? ",path=" : "=") + path);
-    }
-
-    static String exactSize(long bytes) {
-        int unit = Math.min(UNITS.size() - 1, Long.numberOfTrailingZeros(bytes) / BITS_PER_UNIT);
-        return (bytes >> (unit * BITS_PER_UNIT)) + UNITS.get(unit);
     }
 
     /**
@@ -80,7 +53,7 @@ final class VolumeKeys {
         change.overrides().keys().forEach((role, keys) -> byVolume(keys).forEach((volume, own) -> {
             List<RoleManifest> meant =
                     packaged.roles().stream().filter(one -> role.equals(Overrides.ALL_ROLES) || role.equals(one.name())).toList();
-            if (meant.isEmpty() && own.equals(Map.of(switchKey(volume), "on"))) {
+            if (meant.isEmpty() && own.equals(Map.of(VolumeConf.switchKey(volume), "on"))) {
                 String text = role + "." + volume;
                 throw refused("the package has no role '" + role + "' for the volume '" + volume + "'. If " + text + " is a"
                         + " directory, write --volume ./" + text + "/. A file cannot be a volume, so let the program keep it in"
@@ -94,7 +67,8 @@ final class VolumeKeys {
             if (role.equals(Overrides.ALL_ROLES)) {
                 List<RoleManifest> using =
                         having.stream().filter(one -> !isOff(known.getOrDefault(one.name(), Map.of()), volume)).toList();
-                boolean resizes = own.containsKey(sizeKey(volume)) && !own.containsKey(pathKey(volume)) && !using.isEmpty();
+                boolean resizes = own.containsKey(VolumeConf.sizeKey(volume))
+                        && !own.containsKey(VolumeConf.pathKey(volume)) && !using.isEmpty();
                 List<RoleManifest> takers = isOff(own, volume) ? having : resizes ? using : programs(packaged);
                 takers.forEach(one -> byRole.computeIfAbsent(one.name(), any -> new HashMap<>()).putAll(own));
             }

@@ -18,7 +18,7 @@ class DeployablePackageTest {
     @Test
     void aWorkflowRoleWaitsForItsFormatLevelAndSaysSo() {
         DeployablePackage checked = new DeployablePackage("digest", List.of(new RoleSpec("order", RoleKind.WORKFLOW, "a.Order",
-                Isolation.SERVICE, 64, 5, Map.of(), 1, RoleOptions.NONE.withMaxSteps(3))), Overrides.NONE);
+                Isolation.SERVICE, 64, 5, Map.of(), 1, RoleOptions.NONE.with("maxSteps", 3))), Overrides.NONE);
 
         assertEquals(FormatLevel.WORKFLOWS, checked.formatLevel());
         assertEquals("roles of kind workflow, which need format level 10", checked.feature());
@@ -27,7 +27,7 @@ class DeployablePackageTest {
     @Test
     void theKeyHoldOnExceptionWaitsForItsFormatLevelAndSaysSo() {
         DeployablePackage checked = new DeployablePackage("digest", List.of(new RoleSpec("order", RoleKind.WORKFLOW, "a.Order",
-                Isolation.SERVICE, 64, 5, Map.of(), 1, RoleOptions.NONE.withHoldOnException(true))), Overrides.NONE);
+                Isolation.SERVICE, 64, 5, Map.of(), 1, RoleOptions.NONE.with("holdsOnException", true))), Overrides.NONE);
 
         assertEquals(FormatLevel.REWIND, checked.formatLevel());
         assertEquals("the key hold-on-exception, which needs format level 21", checked.feature());
@@ -35,7 +35,7 @@ class DeployablePackageTest {
 
     @Test
     void theKeyBlobsWaitsForItsFormatLevelAndSaysSo() {
-        RoleOptions options = RoleOptions.NONE.withQueue(new QueueOptions("", 1, 1, false, 0, 5_000, "pictures"));
+        RoleOptions options = RoleOptions.NONE.with("queue", new QueueOptions("", 1, 1, false, 0, 5_000, "pictures"));
         DeployablePackage checked = new DeployablePackage("digest", List.of(
                 new RoleSpec("work", RoleKind.QUEUE, "a.Work", Isolation.SERVICE, 64, 5, Map.of(), 1, options)), Overrides.NONE);
 

@@ -13,7 +13,7 @@ import io.lazuli.fabric.api.Samples;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.spec.conf.InvalidPackageException;
 import io.lazuli.spec.conf.PackageDescription;
-import io.lazuli.spec.conf.RoleQuantities;
+import io.lazuli.spec.conf.RoleLevels;
 import io.lazuli.spec.role.GatewayPolicy;
 import io.lazuli.spec.role.PageFile;
 import io.lazuli.spec.web.WebRoleInfo;
@@ -28,7 +28,7 @@ class PolicyAdmissionTest {
     @Test
     void aKeyWaitsForAllNodesEvenWithItsDefault() throws InvalidPackageException {
         assertEquals(FormatLevel.GATEWAY, checked("web.compression = on").formatLevel());
-        assertTrue(RoleQuantities.hasGatewayKeys("roles.web.compression = off"));
+        assertTrue(hasGatewayKeys("roles.web.compression = off"));
         assertEquals(FormatLevel.GATEWAY, new DeployablePackage(Samples.DIGEST, checked("").roles(),
                 Overrides.ofKeys(Map.of("web", Map.of("compression", "off")))).formatLevel());
     }
@@ -69,5 +69,9 @@ class PolicyAdmissionTest {
         return DeployablePackage.of("shop", Samples.DIGEST,
                 new PackageDescription("roles { web.kind = web\n" + roles + " }", Optional.of("a.Role"), false).manifest(),
                 Overrides.NONE, Samples.settings());
+    }
+
+    private static boolean hasGatewayKeys(String serviceConf) {
+        return RoleLevels.ofText(serviceConf).stream().anyMatch(feature -> feature.level() == FormatLevel.GATEWAY);
     }
 }

@@ -63,7 +63,7 @@ class RoleValuesTest {
     void onlyACountThatPausesARuleIsWarnedOf() {
         RoleSpec plain = Samples.role("counter", 5);
         RoleSpec ruled = new RoleSpec(plain.name(), plain.kind(), plain.roleClass(), plain.isolation(), plain.memoryMib(), 0,
-                Map.of(), 5, plain.options().withSizing(
+                Map.of(), 5, plain.options().with("sizing",
                         new Sizing(new ScaleRule(1, 9, 0, "", 0, 0, 70, "", "UTC", 1_000), new Resources(0, 0), false)));
         assertEquals(List.of("the count of role 'counter' pauses its scale rule; 'lazuli scale words counter --auto' resumes it"),
                 paused(ruled, Map.of("counter", 5)));

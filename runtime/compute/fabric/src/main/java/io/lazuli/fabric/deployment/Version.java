@@ -1,6 +1,7 @@
 package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.spec.conf.RoleComparison;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.instance.Tenancy;
@@ -129,8 +130,9 @@ public record Version(
     Version successor(int nextNumber, VersionSpec next, boolean staged, long revision) {
         Set<String> kept = next.roles().stream()
                 .filter(role -> !(staged && role.kind() == RoleKind.WEB))
-                .filter(role -> role(role.name()).filter(role::runsLike)
-                        .filter(old -> packageDigest.equals(next.packageDigest()) || old.outlivesPackage(next.roles()))
+                .filter(role -> role(role.name()).filter(old -> RoleComparison.runAlike(role, old))
+                        .filter(old -> packageDigest.equals(next.packageDigest())
+                                || RoleComparison.outlivesPackage(old, next.roles()))
                         .isPresent())
                 .map(RoleSpec::name).collect(Collectors.toSet());
         Map<String, Long> nextGenerations = ofRoles(generations, kept);

@@ -27,11 +27,6 @@ import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.job.JobCoordinatorState;
 import io.lazuli.fabric.job.JobEvent;
 import io.lazuli.kernel.NodeId;
-import io.lazuli.spec.role.Isolation;
-import io.lazuli.spec.role.RoleKind;
-import io.lazuli.spec.role.RoleOptions;
-import io.lazuli.spec.role.RoleSpec;
-import io.lazuli.spec.role.Route;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +81,7 @@ final class DurableFormat {
         switch (record) {
             case Deployed e -> {
                 json.put("requestId", e.requestId()).put("packageDigest", e.packageDigest()).put("atMillis", e.atMillis());
-                json.set("roles", roles(e.roles()));
+                json.set("roles", RoleFormat.write(e.roles()));
                 UpdateFormat.writeOverrides(json, e.overrides());
             }
             case DeploymentEvent.Restored e -> RestoreFormat.write(json, e);
@@ -131,7 +126,7 @@ final class DurableFormat {
     static DurableRecord fromJson(String manifest, ObjectNode json) {
         return switch (manifest) {
             case "deployed/1" -> new Deployed(
-                    text(json, "requestId"), text(json, "packageDigest"), roles(field(json, "roles")), number(json, "atMillis"),
+                    text(json, "requestId"), text(json, "packageDigest"), RoleFormat.read(field(json, "roles")), number(json, "atMillis"),
                     UpdateFormat.overrides(json));
             case "restored/1" -> RestoreFormat.restored(json);
             case "stopped-changed/1" ->
@@ -202,7 +197,7 @@ final class DurableFormat {
 
     /** The roles of a version, and what has happened to their instances. */
     static void instances(ObjectNode json, Version s) {
-        json.set("roles", roles(s.roles()));
+        json.set("roles", RoleFormat.write(s.roles()));
         ObjectNode restarts = json.putObject("restarts");
         new TreeMap<>(s.generations()).forEach(restarts::put);
         if (!s.endedNodes().isEmpty()) {
@@ -231,7 +226,7 @@ final class DurableFormat {
         return new DeploymentState(
                 DeploymentState.Phase.valueOf(text(json, "phase")), number(json, "revision"), text(json, "name"), text(json, "requestId"),
                 text(json, "packageDigest"), number(json, "createdAtMillis"), number(json, "deployedRevision"),
-                roles(field(json, "roles")), generations(json), endedNodes(json.path("endedNodes")),
+                RoleFormat.read(field(json, "roles")), generations(json), endedNodes(json.path("endedNodes")),
                 json.has("versions") ? UpdateFormat.versions(json.get("versions")) : null, disposal(json),
                 json.path("stopped").asBoolean(), RestoreFormat.missingSettings(json), TenancyFormat.tenure(json),
                 SizingFormat.autoscaling(json), BuildFormat.ledger(json), TrafficFormat.traffic(json));
@@ -265,77 +260,6 @@ final class DurableFormat {
         Set<NodeId> drainedNodes = new TreeSet<>();
         json.path("drainedNodes").forEach(node -> drainedNodes.add(new NodeId(node.asText())));
         return new DirectoryState(number(json, "epoch"), number(json, "registrations"), entries, drainedNodes);
-    }
-
-    static ArrayNode roles(List<RoleSpec> roles) {
-        ArrayNode array = NODES.arrayNode();
-        for (RoleSpec role : roles) {
-            ObjectNode json = array.addObject().put("name", role.name()).put("kind", role.kind().name())
-                    .put("class", role.roleClass()).put("isolation", role.isolation().name()).put("memoryMib", role.memoryMib())
-                    .put("stopTimeoutMillis", role.stopTimeoutMillis()).put("instances", role.instances());
-            ObjectNode settings = json.putObject("settings");
-            new TreeMap<>(role.settings()).forEach(settings::put);
-            UpdateFormat.writeSecrets(json, role.secrets());
-            if (!role.options().equals(RoleOptions.NONE)) {
-                options(json.putObject("options"), role.options());
-            }
-        }
-        return array;
-    }
-
-    static List<RoleSpec> roles(JsonNode array) {
-        List<RoleSpec> roles = new ArrayList<>();
-        for (JsonNode role : array) {
-            Map<String, String> settings = new TreeMap<>();
-            field(role, "settings").properties().forEach(setting -> settings.put(setting.getKey(), setting.getValue().asText()));
-            roles.add(new RoleSpec(
-                    text(role, "name"), RoleKind.valueOf(text(role, "kind")), text(role, "class"),
-                    Isolation.valueOf(text(role, "isolation")), (int) number(role, "memoryMib"), number(role, "stopTimeoutMillis"),
-                    settings, (int) number(role, "instances"), role.has("options") ? options(role.get("options")) : RoleOptions.NONE,
-                    UpdateFormat.secrets(role)));
-        }
-        return roles;
-    }
-
-    private static void options(ObjectNode json, RoleOptions options) {
-        options.command().forEach(json.putArray("command")::add);
-        json.put("healthPath", options.healthPath()).put("startTimeoutMillis", options.startTimeoutMillis())
-                .put("heartbeatTimeoutMillis", options.heartbeatTimeoutMillis()).put("ownHeap", options.ownHeap());
-        ArrayNode routes = json.putArray("routes");
-        options.routes().forEach(route -> routes.addObject().put("host", route.host()).put("pathPrefix", route.pathPrefix()));
-        if (options.maxUnavailable() != 0 || options.beforeUpdate() != 0) {
-            json.put("maxUnavailable", options.maxUnavailable()).put("beforeUpdate", options.beforeUpdate());
-        }
-        JobFormat.writeOptions(json, options.job());
-        QueueFormat.writeOptions(json, options.queue());
-        EntityFormat.writeOptions(json, options.entity());
-        WebFormat.writeOptions(json, options.web());
-        SizingFormat.writeOptions(json, options.sizing());
-        IdentityFormat.writeOptions(json, options.identity());
-        NetworkFormat.writeOptions(json, options.network());
-        VolumeFormat.writeOptions(json, options.volumes());
-        ImageFormat.writeOptions(json, options.image());
-        UpdateFormat.writeDatabases(json, options.databases());
-        if (options.maxSteps() != 0) {
-            json.put("maxSteps", options.maxSteps());
-        }
-        if (options.holdsOnException()) {
-            json.put("holdsOnException", true);
-        }
-    }
-
-    private static RoleOptions options(JsonNode json) {
-        List<String> command = new ArrayList<>();
-        field(json, "command").forEach(word -> command.add(word.asText()));
-        List<Route> routes = new ArrayList<>();
-        field(json, "routes").forEach(route -> routes.add(new Route(text(route, "host"), text(route, "pathPrefix"))));
-        return new RoleOptions(
-                command, text(json, "healthPath"), number(json, "startTimeoutMillis"), number(json, "heartbeatTimeoutMillis"), routes,
-                field(json, "ownHeap").asBoolean(), json.path("maxUnavailable").asInt(), json.path("beforeUpdate").asInt(),
-                JobFormat.options(json), QueueFormat.options(json), EntityFormat.options(json), json.path("maxSteps").asInt(),
-                WebFormat.options(json), SizingFormat.options(json), UpdateFormat.databases(json), IdentityFormat.options(json),
-                json.path("holdsOnException").asBoolean(), NetworkFormat.options(json), VolumeFormat.options(json),
-                ImageFormat.options(json));
     }
 
     private static Map<String, Integer> counts(JsonNode object) {

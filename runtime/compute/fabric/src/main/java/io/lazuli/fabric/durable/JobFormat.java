@@ -17,7 +17,6 @@ import io.lazuli.fabric.job.ScheduleCursor;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.spec.agent.LogTail;
 import io.lazuli.spec.agent.RunResult;
-import io.lazuli.spec.role.JobOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,21 +73,6 @@ final class JobFormat {
         };
     }
 
-    /** Adds them to the options of a role, unless they are the default. */
-    static void writeOptions(ObjectNode roleOptions, JobOptions job) {
-        if (!job.equals(JobOptions.DEFAULT)) {
-            roleOptions.putObject("job").put("schedule", job.schedule()).put("timeZone", job.timeZone())
-                    .put("retries", job.retries()).put("overlap", job.overlap()).put("timeoutMillis", job.timeoutMillis());
-        }
-    }
-
-    static JobOptions options(JsonNode roleOptions) {
-        JsonNode job = roleOptions.get("job");
-        return job == null ? JobOptions.DEFAULT : new JobOptions(
-                text(job, "schedule"), text(job, "timeZone"), (int) number(job, "retries"), field(job, "overlap").asBoolean(),
-                number(job, "timeoutMillis"));
-    }
-
     private static void writeRun(ObjectNode json, JobRun run) {
         RunCause cause = run.cause();
         json.put("number", run.number()).put("packageDigest", run.packageDigest()).put("attempt", run.attempt())
@@ -98,7 +82,7 @@ final class JobFormat {
                 .put("error", run.result().error()).put("log", run.log().text()).put("logEndOffset", run.log().endOffset())
                 .put("changedAtMillis", run.changedAtMillis());
         cause.arguments().forEach(json.putArray("arguments")::add);
-        json.set("roles", DurableFormat.roles(List.of(run.role())));
+        json.set("roles", RoleFormat.write(List.of(run.role())));
         run.start().ifPresent(start -> json.putObject("start").put("id", start.id()).put("node", start.node().value())
                 .put("runnerId", start.runnerId()).put("atMillis", start.atMillis()));
     }
@@ -110,7 +94,7 @@ final class JobFormat {
         Optional<JobRun.Start> start = Optional.ofNullable(json.get("start")).map(stored -> new JobRun.Start(
                 number(stored, "id"), new NodeId(text(stored, "node")), text(stored, "runnerId"), number(stored, "atMillis")));
         return new JobRun(
-                (int) number(json, "number"), DurableFormat.roles(field(json, "roles")).getFirst(), text(json, "packageDigest"),
+                (int) number(json, "number"), RoleFormat.read(field(json, "roles")).getFirst(), text(json, "packageDigest"),
                 cause, (int) number(json, "attempt"), start,
                 new RunResult(RunResult.State.valueOf(text(json, "state")), (int) number(json, "exitCode"), text(json, "error")),
                 new LogTail(text(json, "log"), number(json, "logEndOffset")), number(json, "changedAtMillis"));

@@ -17,7 +17,7 @@ final class RestoreFormat {
 
     static void write(ObjectNode json, DeploymentEvent.Restored event) {
         json.put("requestId", event.requestId()).put("createdAtMillis", event.createdAtMillis());
-        json.set("roles", DurableFormat.roles(event.roles()));
+        json.set("roles", RoleFormat.write(event.roles()));
         ArrayNode history = json.putArray("history");
         event.history().forEach(entry -> UpdateFormat.writeEntry(history.addObject(), entry));
         event.missingSettings().forEach(json.putArray("missingSettings")::add);
@@ -28,7 +28,7 @@ final class RestoreFormat {
         List<HistoryEntry> history = new ArrayList<>();
         DurableFormat.field(json, "history").forEach(entry -> history.add(UpdateFormat.entry(entry)));
         return new DeploymentEvent.Restored(
-                DurableFormat.text(json, "requestId"), DurableFormat.roles(DurableFormat.field(json, "roles")),
+                DurableFormat.text(json, "requestId"), RoleFormat.read(DurableFormat.field(json, "roles")),
                 DurableFormat.number(json, "createdAtMillis"), history, missingSettings(json),
                 TrafficFormat.traffic(json).maintenance());
     }

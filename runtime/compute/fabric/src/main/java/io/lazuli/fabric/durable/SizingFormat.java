@@ -10,45 +10,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.fabric.api.ScaleDecision;
 import io.lazuli.fabric.deployment.Autoscaling;
 import io.lazuli.fabric.deployment.DeploymentEvent.AutoScaled;
-import io.lazuli.spec.role.Resources;
-import io.lazuli.spec.role.ScaleRule;
-import io.lazuli.spec.role.Sizing;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The stored form of {@link Sizing} and of what scale rules have done. A deployment that uses none of it stores nothing. */
+/** The stored form of what scale rules have done. A deployment without any rule stores nothing. */
 final class SizingFormat {
     private SizingFormat() {}
-
-    static void writeOptions(ObjectNode options, Sizing sizing) {
-        if (sizing.equals(Sizing.NONE)) {
-            return;
-        }
-        ObjectNode json = options.putObject("sizing").put("memoryMib", sizing.resources().memoryMib())
-                .put("cpuMillicores", sizing.resources().cpuMillicores()).put("pinned", sizing.pinned());
-        ScaleRule rule = sizing.scale();
-        if (rule.isSet()) {
-            json.putObject("scale").put("min", rule.min()).put("max", rule.max())
-                    .put("messagesPerInstance", rule.messagesPerInstance()).put("queue", rule.queue())
-                    .put("requestsPerInstance", rule.requestsPerInstance()).put("workPerInstance", rule.workPerInstance())
-                    .put("cpuPercent", rule.cpuPercent()).put("timetable", rule.timetable()).put("timeZone", rule.timeZone())
-                    .put("shrinkAfterMillis", rule.shrinkAfterMillis());
-        }
-    }
-
-    static Sizing options(JsonNode options) {
-        JsonNode json = options.get("sizing");
-        return json == null ? Sizing.NONE : new Sizing(
-                json.has("scale") ? rule(json.get("scale")) : ScaleRule.NONE,
-                new Resources(count(json, "memoryMib"), count(json, "cpuMillicores")), field(json, "pinned").asBoolean());
-    }
-
-    private static ScaleRule rule(JsonNode json) {
-        return new ScaleRule(
-                count(json, "min"), count(json, "max"), count(json, "messagesPerInstance"), text(json, "queue"),
-                count(json, "requestsPerInstance"), count(json, "workPerInstance"), count(json, "cpuPercent"),
-                text(json, "timetable"), text(json, "timeZone"), number(json, "shrinkAfterMillis"));
-    }
 
     static void write(ObjectNode json, AutoScaled event) {
         json.put("role", event.role()).put("from", event.from()).put("to", event.to()).put("reason", event.reason())

@@ -26,8 +26,6 @@ import io.lazuli.fabric.deployment.FirstStart;
 import io.lazuli.fabric.deployment.Update;
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.deployment.Versions;
-import io.lazuli.spec.role.DatabaseRef;
-import io.lazuli.spec.role.SecretRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -120,37 +118,6 @@ final class UpdateFormat {
         return new Overrides(values, json.path("complete").asBoolean());
     }
 
-    /** Nothing for a role without secrets. */
-    static void writeSecrets(ObjectNode role, Map<String, SecretRef> secrets) {
-        new TreeMap<>(secrets).forEach((key, secret) -> role.withObjectProperty("secrets").putObject(key)
-                .put("name", secret.name()).put("version", secret.version()));
-    }
-
-    static Map<String, SecretRef> secrets(JsonNode role) {
-        Map<String, SecretRef> secrets = new TreeMap<>();
-        role.path("secrets").properties().forEach(secret -> secrets.put(
-                secret.getKey(), new SecretRef(text(secret.getValue(), "name"), (int) number(secret.getValue(), "version"))));
-        return secrets;
-    }
-
-    /** Nothing for a role without databases. */
-    static void writeDatabases(ObjectNode options, List<DatabaseRef> databases) {
-        databases.forEach(database -> {
-            ObjectNode json = options.withArrayProperty("databases").addObject()
-                    .put("name", database.name()).put("id", database.id()).put("passwordVersion", database.passwordVersion());
-            if (database.isBound()) {
-                json.put("alias", database.alias());
-            }
-        });
-    }
-
-    static List<DatabaseRef> databases(JsonNode options) {
-        List<DatabaseRef> databases = new ArrayList<>();
-        options.path("databases").forEach(json -> databases.add(new DatabaseRef(
-                text(json, "name"), text(json, "id"), (int) number(json, "passwordVersion"), json.path("alias").asText())));
-        return databases;
-    }
-
     /** Nothing for a deployment that is as an earlier release left it. */
     static void writeVersions(ObjectNode owner, Versions versions) {
         if (versions.history().isEmpty() || (versions.history().size() == 1 && versions.number() == 1
@@ -232,7 +199,7 @@ final class UpdateFormat {
 
     private static Version version(JsonNode json) {
         return new Version(
-                (int) number(json, "number"), text(json, "packageDigest"), DurableFormat.roles(field(json, "roles")),
+                (int) number(json, "number"), text(json, "packageDigest"), RoleFormat.read(field(json, "roles")),
                 overrides(json), number(json, "deployedRevision"), DurableFormat.generations(json),
                 DurableFormat.endedNodes(json.path("endedNodes")));
     }

@@ -75,7 +75,7 @@ final class OneOffs {
         RoleOptions options = new RoleOptions(
                 List.of(program), "", role.options().startTimeoutMillis(), 0, List.of(), false, 0, 0, SIDE_BY_SIDE)
                 .withDatabases(role.options().databases()).withVolumes(role.options().volumes())
-                .withIdentity(new IdentityOptions(role.options().identity().managed(), SignInRule.OFF));
+                .with("identity", new IdentityOptions(role.options().identity().managed(), SignInRule.OFF));
         return new RoleSpec(role.name(), role.kind(), "", Isolation.PROCESS, role.memoryMib(), role.stopTimeoutMillis(),
                 role.settings(), 0, options, role.secrets());
     }

@@ -14,13 +14,15 @@ import io.lazuli.packing.input.StoredInput;
 import io.lazuli.spec.conf.InvalidPackageException;
 import io.lazuli.spec.conf.PackageDescription;
 import io.lazuli.spec.conf.PackageManifest;
+import io.lazuli.spec.conf.RoleFeature;
+import io.lazuli.spec.conf.RoleLevels;
 import io.lazuli.spec.conf.RoleQuantities;
 import io.lazuli.spec.packages.PackageSource;
 import io.lazuli.spec.packages.PackageSource.Stored;
 import io.lazuli.spec.packages.PageContent;
 import io.lazuli.spec.packages.PathKind;
 import io.lazuli.spec.role.PageFile;
-import io.lazuli.spec.role.Route;
+import io.lazuli.spec.role.RoleManifest;
 import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.store.RowStore;
 import java.io.IOException;
@@ -33,6 +35,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -154,37 +158,10 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
         if (formatLevel.getAsInt() < FormatLevel.APPLICATIONS) {
             refuseNewKind(jar, description);
         }
-        if (formatLevel.getAsInt() < FormatLevel.GATEWAY
-                && description.manifest().roles().stream().anyMatch(role -> Route.needGatewayLevel(role.options().routes()))) {
-            require(FormatLevel.GATEWAY, Route.OF_GATEWAY_LEVEL);
-        }
-        if (formatLevel.getAsInt() < FormatLevel.SCALING && RoleQuantities.hasSizing(description.serviceConf())) {
-            require(FormatLevel.SCALING, "the keys scale, resources and rebalance");
-        }
-        if (formatLevel.getAsInt() < FormatLevel.IDENTITIES && RoleQuantities.hasIdentity(description.serviceConf())) {
-            require(FormatLevel.IDENTITIES, "the keys identity and sign-in");
-        }
-        if (formatLevel.getAsInt() < FormatLevel.ISOLATION && RoleQuantities.hasOrigins(description.serviceConf())) {
-            require(FormatLevel.ISOLATION, "sign-ins with the key sign-in-origins");
-        }
-        if (formatLevel.getAsInt() < FormatLevel.REWIND && RoleQuantities.hasHoldOnException(description.serviceConf())) {
-            require(FormatLevel.REWIND, "the key hold-on-exception");
-        }
-        if (formatLevel.getAsInt() < FormatLevel.NETWORKS && RoleQuantities.hasNetworkKeys(description.serviceConf())) {
-            require(FormatLevel.NETWORKS, "the keys ports, publish, private and client-networks");
-        }
-        if (formatLevel.getAsInt() < FormatLevel.VOLUMES && RoleQuantities.hasVolumeKeys(description.serviceConf())) {
-            require(FormatLevel.VOLUMES, "the keys volumes, volumes-of and update");
-        }
-        if (formatLevel.getAsInt() < FormatLevel.IMAGES && RoleQuantities.hasImageKeys(description.serviceConf())) {
-            require(FormatLevel.IMAGES, "images and the keys depends-on and starts-after");
-        }
-        if (formatLevel.getAsInt() < FormatLevel.BUILDS
-                && (RolePackage.rulesOf(jar) == ProcfileRules.HEROKU || RoleQuantities.hasBuildKey(description.serviceConf()))) {
-            require(FormatLevel.BUILDS, "Heroku's rules and the key build");
-        }
-        if (formatLevel.getAsInt() < FormatLevel.GATEWAY && RoleQuantities.hasGatewayKeys(description.serviceConf())) {
-            require(FormatLevel.GATEWAY, "the keys for the gateway, such as protocol and compression");
+        if (formatLevel.getAsInt() < FormatLevel.UNDERSTOOD.highest()) {
+            for (RoleFeature feature : features(jar, description)) {
+                require(feature.level(), feature.atUpload());
+            }
         }
         if (formatLevel.getAsInt() >= FormatLevel.UPDATES) {
             blobs.write(digest, jar, description);
@@ -196,6 +173,18 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
                     "not every node of the cloud is known to support packages of more than "
                             + (PackageRows.MAX_PACKAGE_BYTES >> 20) + " MiB; upgrade and start all nodes first");
         }
+    }
+
+    /** Those that an older node could not parse, with the oldest key first. */
+    private static List<RoleFeature> features(Path jar, PackageDescription description)
+            throws IOException, InvalidPackageException {
+        List<RoleFeature> ofKeys = new ArrayList<>(RoleLevels.ofText(description.serviceConf()));
+        if (RolePackage.rulesOf(jar) == ProcfileRules.HEROKU) {
+            ofKeys.add(RoleFeature.BUILDS);
+        }
+        return Stream.concat(RoleLevels.ofValues(description.manifest().roles().stream().map(RoleManifest::spec).toList()),
+                ofKeys.stream().sorted(Comparator.comparingInt(RoleFeature::level)))
+                .filter(feature -> !feature.atUpload().isEmpty()).toList();
     }
 
     /** An older node would not read its roles, or would unpack it without its links and modes. */

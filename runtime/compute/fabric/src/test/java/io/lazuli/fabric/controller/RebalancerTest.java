@@ -105,7 +105,7 @@ class RebalancerTest {
     }
 
     private static RoleOptions web(boolean affinity, String war, boolean stored) {
-        return RoleOptions.NONE.withWeb(new WebOptions(0, 0, "", affinity, false, war, stored, "", ""));
+        return RoleOptions.NONE.with("web", new WebOptions(0, 0, "", affinity, false, war, stored, "", ""));
     }
 
     @Test

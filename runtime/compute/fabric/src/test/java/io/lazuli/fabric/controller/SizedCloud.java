@@ -123,7 +123,7 @@ final class SizedCloud {
     }
 
     static RoleOptions sized(int memoryMib, int cpuMillicores, boolean pinned) {
-        return RoleOptions.NONE.withSizing(
+        return RoleOptions.NONE.with("sizing",
                 new Sizing(RoleOptions.NONE.sizing().scale(), new Resources(memoryMib, cpuMillicores), pinned));
     }
 

@@ -250,7 +250,7 @@ class UpdatesTest {
 
     private static RoleSpec entity(String... http) {
         return new RoleSpec("cart", RoleKind.ENTITY, "", WEB.isolation(), 128, 0, Map.of(), 2,
-                RoleOptions.NONE.withEntity(new EntityOptions(List.of(http), "", 1_000, 1, false)));
+                RoleOptions.NONE.with("entity", new EntityOptions(List.of(http), "", 1_000, 1, false)));
     }
 
     private List<String> commands() {

@@ -103,7 +103,7 @@ class FabricDurableSerializerTest {
     @Test
     void aWorkflowRoleKeepsItsNumberOfSteps() throws IOException {
         DurableRecord deployed = new DeploymentEvent.Deployed("request-1", DIGEST, List.of(new RoleSpec(
-                "order", RoleKind.WORKFLOW, "a.Order", Isolation.SERVICE, 64, 5, Map.of(), 1, RoleOptions.NONE.withMaxSteps(3))), 7);
+                "order", RoleKind.WORKFLOW, "a.Order", Isolation.SERVICE, 64, 5, Map.of(), 1, RoleOptions.NONE.with("maxSteps", 3))), 7);
         byte[] stored = serializer.toBinary(deployed);
         assertTrue(new String(stored, StandardCharsets.UTF_8).contains("\"maxSteps\":3"));
         assertEquals(deployed, serializer.fromBinary(stored, serializer.manifest(deployed)));
@@ -113,7 +113,7 @@ class FabricDurableSerializerTest {
     void aWorkflowRoleKeepsThatItHoldsOnAnException() throws IOException {
         DurableRecord deployed = new DeploymentEvent.Deployed("request-1", DIGEST, List.of(new RoleSpec("order",
                 RoleKind.WORKFLOW, "a.Order", Isolation.SERVICE, 64, 5, Map.of(), 1,
-                RoleOptions.NONE.withHoldOnException(true))), 7);
+                RoleOptions.NONE.with("holdsOnException", true))), 7);
         byte[] stored = serializer.toBinary(deployed);
         assertTrue(new String(stored, StandardCharsets.UTF_8).contains("\"holdsOnException\":true"));
         assertEquals(deployed, serializer.fromBinary(stored, serializer.manifest(deployed)));

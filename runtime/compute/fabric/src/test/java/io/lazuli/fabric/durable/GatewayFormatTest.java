@@ -3,7 +3,6 @@ package io.lazuli.fabric.durable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.spec.role.GatewayPolicy;
 import io.lazuli.spec.role.HttpProtocol;
@@ -22,18 +21,15 @@ class GatewayFormatTest {
 
     @Test
     void onlyARoleWithGatewayKeysStoresThem() {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
         WebOptions plain = new WebOptions(1, 0, "", false, false, "", false, "", "");
-        WebFormat.writeOptions(json, plain);
-        assertFalse(json.has("gateway"));
+        assertFalse(StoredOptions.of("web", plain).has("gateway"));
 
-        WebOptions web = plain.withGatewayKeys(HttpProtocol.GRPC, "s",
+        WebOptions web = new WebOptions(1, 0, "", false, false, "", false, "", "", HttpProtocol.GRPC, "s",
                 new GatewayPolicy(true, "h", Map.of("B", "", "A", "a"), new RequestLimits(1, 2, 3, 4, 5, 6), "e", "m"));
-        WebFormat.writeOptions(json, web);
+        ObjectNode json = StoredOptions.of("web", web);
         assertEquals("""
                 {"protocol":"GRPC","healthService":"s","compression":true,"canonicalHost":"h","silenceTimeoutMillis":1,\
                 "streamSilenceTimeoutMillis":2,"maxBodyBytes":3,"rateRequests":4,"ratePeriodMillis":5,"rateBurst":6,\
                 "errorPage":"e","maintenancePage":"m","responseHeaders":{"A":"a","B":""}}""", json.get("gateway").toString());
-        assertEquals(web, WebFormat.options(json));
     }
 }

@@ -3,7 +3,6 @@ package io.lazuli.fabric.durable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.role.delivery.QueueOptions;
 import org.junit.jupiter.api.Test;
@@ -12,20 +11,15 @@ class QueueFormatTest {
 
     @Test
     void optionsAreStoredAsEverAndOnlyByRolesWithAQueue() {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
-        QueueFormat.writeOptions(json, QueueOptions.NONE);
-        assertTrue(json.isEmpty());
-        assertEquals(QueueOptions.NONE, QueueFormat.options(json));
+        assertTrue(StoredOptions.of("queue", QueueOptions.NONE).isEmpty());
 
         QueueOptions options = new QueueOptions("orders", 1, 2, true, 3, 4);
-        QueueFormat.writeOptions(json, options);
+        ObjectNode json = StoredOptions.of("queue", options);
         assertEquals("""
                 {"queue":{"name":"orders","concurrency":1,"maxAttempts":2,"base64":true,"retryDelayMillis":3,\
                 "visibilityTimeoutMillis":4}}""", json.toString());
-        assertEquals(options, QueueFormat.options(json));
 
         QueueOptions ofBlobs = new QueueOptions("", 1, 2, false, 3, 4, "site-*/docs/");
-        QueueFormat.writeOptions(json, ofBlobs);
-        assertEquals(ofBlobs, QueueFormat.options(json));
+        assertEquals("site-*/docs/", StoredOptions.of("queue", ofBlobs).at("/queue/blobs").asText());
     }
 }

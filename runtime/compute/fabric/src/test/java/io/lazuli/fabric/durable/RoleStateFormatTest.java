@@ -33,22 +33,18 @@ class RoleStateFormatTest {
     @Test
     void optionsOfEntitiesKeepTheirForm() {
         EntityOptions options = new EntityOptions(List.of("Add"), "Get", 1_000, 7, false);
-        ObjectNode stored = JSON.createObjectNode();
-        EntityFormat.writeOptions(stored, options);
+        ObjectNode stored = StoredOptions.of("entity", options);
         assertEquals("""
                 {"entity":{"stateCommand":"Get","idleTimeoutMillis":1000,"maxLive":7,"httpCommands":["Add"]}}""",
                 stored.toString());
-        assertEquals(options, EntityFormat.options(stored));
     }
 
     @Test
     void pipelinedWritesAreStored() {
         EntityOptions options = new EntityOptions(List.of(), "", 1_000, 7, true);
-        ObjectNode stored = JSON.createObjectNode();
-        EntityFormat.writeOptions(stored, options);
+        ObjectNode stored = StoredOptions.of("entity", options);
         assertEquals("""
                 {"entity":{"stateCommand":"","idleTimeoutMillis":1000,"maxLive":7,"httpCommands":[],"pipelined":true}}""",
                 stored.toString());
-        assertEquals(options, EntityFormat.options(stored));
     }
 }

@@ -44,7 +44,7 @@ class JobsTest extends JobCloud {
         addNode();
         RoleSpec plain = job("report", 0, new JobOptions("", "UTC", 0, true, 0), "true");
         deploy(new RoleSpec(plain.name(), plain.kind(), "", plain.isolation(), 16, 60_000, plain.settings(), 0,
-                plain.options().withSizing(new Sizing(ScaleRule.NONE, new Resources(60, 0), false))));
+                plain.options().with("sizing", new Sizing(ScaleRule.NONE, new Resources(60, 0), false))));
         Files.createFile(file("hold"));
         get(jobs.start(NAME, "report", "first", List.of()));
         get(jobs.start(NAME, "report", "second", List.of()));

@@ -2,7 +2,7 @@ package io.lazuli.gateway.feed;
 
 import io.lazuli.kernel.NodeId;
 import io.lazuli.spec.web.CatalogId;
-import io.lazuli.spec.web.WebPublisherProtocol;
+import io.lazuli.spec.web.WebPublisherProtocol.Command;
 import io.lazuli.spec.web.WebReport;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +22,7 @@ final class CatalogFetches {
     private final NodeId ownNode;
     private final WebReports reports;
     /** The publishers that were asked and still have a pending report. The last was asked last. */
-    private final List<ActorRef<WebPublisherProtocol.Command>> asked = new ArrayList<>();
+    private final List<ActorRef<Command>> asked = new ArrayList<>();
     private OptionalLong pendingSinceNanos = OptionalLong.empty();
     private CatalogId awaited = CatalogId.UNKNOWN;
     private long askedAtNanos;
@@ -33,7 +33,7 @@ final class CatalogFetches {
     }
 
     /** The publisher to ask now, if any. It then counts as asked. */
-    Optional<ActorRef<WebPublisherProtocol.Command>> next(long nowNanos) {
+    Optional<ActorRef<Command>> next(long nowNanos) {
         List<WebReport> pending = reports.pending();
         asked.retainAll(pending.stream().map(WebReport::publisher).toList());
         if (pending.isEmpty()) {

@@ -18,6 +18,9 @@ import io.lazuli.spec.instance.InstanceState;
 import io.lazuli.spec.role.Route;
 import io.lazuli.spec.web.WebInstance;
 import io.lazuli.spec.web.WebPublisherProtocol;
+import io.lazuli.spec.web.WebPublisherProtocol.FetchCatalog;
+import io.lazuli.spec.web.WebPublisherProtocol.Poll;
+import io.lazuli.spec.web.WebPublisherProtocol.Release;
 import io.lazuli.spec.web.WebReport;
 import io.lazuli.spec.web.WebRoleInfo;
 import java.time.Duration;
@@ -153,7 +156,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
             case CheckFetch check -> fetchIfDue();
             case Idle idle -> {
                 awaitedIdle.remove(idle.instance());
-                idle.publisher().tell(new WebPublisherProtocol.Release(subscriber, idle.instance().key(), idle.instance().port()));
+                idle.publisher().tell(new Release(subscriber, idle.instance().key(), idle.instance().port()));
             }
             case Bound bound -> onBound(bound.failure());
             case Tick tick -> onTick();
@@ -177,7 +180,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
     }
 
     private void fetchIfDue() {
-        fetches.next(Clock.system().nanos()).ifPresent(publisher -> publisher.tell(new WebPublisherProtocol.FetchCatalog(subscriber)));
+        fetches.next(Clock.system().nanos()).ifPresent(publisher -> publisher.tell(new FetchCatalog(subscriber)));
         if (!reports.pending().isEmpty()) {
             timers.startSingleTimer(CheckFetch.NOW, FETCH_CHECK_INTERVAL);
         }
@@ -202,7 +205,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
     }
 
     private void poll(ActorRef<WebPublisherProtocol.Command> publisher) {
-        publisher.tell(new WebPublisherProtocol.Poll(subscriber, reports.sequenceOf(publisher)));
+        publisher.tell(new Poll(subscriber, reports.sequenceOf(publisher)));
     }
 
     private void update() {

@@ -5,7 +5,7 @@ import io.lazuli.spec.instance.InstanceState;
 import io.lazuli.spec.web.CatalogId;
 import io.lazuli.spec.web.WebCatalog;
 import io.lazuli.spec.web.WebInstance;
-import io.lazuli.spec.web.WebPublisherProtocol;
+import io.lazuli.spec.web.WebPublisherProtocol.Command;
 import io.lazuli.spec.web.WebReport;
 import io.lazuli.spec.web.WebRoleInfo;
 import java.util.Collection;
@@ -29,15 +29,15 @@ final class WebReports {
     static final int MAX_PENDING_PER_PUBLISHER = 8;
 
     /** The last report for each catalog. If only the newest were kept, it could stay ahead of the fetched catalogs for ever. */
-    private final Map<ActorRef<WebPublisherProtocol.Command>, NavigableMap<CatalogId, WebReport>> pending = new HashMap<>();
-    private final Map<ActorRef<WebPublisherProtocol.Command>, WebReport> reports = new HashMap<>();
-    private Set<ActorRef<WebPublisherProtocol.Command>> listed = Set.of();
-    private Set<ActorRef<WebPublisherProtocol.Command>> reachable = Set.of();
+    private final Map<ActorRef<Command>, NavigableMap<CatalogId, WebReport>> pending = new HashMap<>();
+    private final Map<ActorRef<Command>, WebReport> reports = new HashMap<>();
+    private Set<ActorRef<Command>> listed = Set.of();
+    private Set<ActorRef<Command>> reachable = Set.of();
     private WebCatalog catalog = WebCatalog.UNKNOWN;
     private Set<String> stagedGenerations = Set.of();
 
     /** The instances of all other publishers are gone. The catalog stays. */
-    void list(Set<ActorRef<WebPublisherProtocol.Command>> all, Set<ActorRef<WebPublisherProtocol.Command>> answering) {
+    void list(Set<ActorRef<Command>> all, Set<ActorRef<Command>> answering) {
         listed = Set.copyOf(all);
         reachable = Set.copyOf(answering);
         reports.keySet().retainAll(listed);
@@ -92,14 +92,14 @@ final class WebReports {
     }
 
     /** Of its newest report, which may be pending. 0 if it has not been heard. */
-    long sequenceOf(ActorRef<WebPublisherProtocol.Command> publisher) {
+    long sequenceOf(ActorRef<Command> publisher) {
         if (pending.containsKey(publisher)) {
             return pending.get(publisher).lastEntry().getValue().sequence();
         }
         return reports.containsKey(publisher) ? reports.get(publisher).sequence() : 0;
     }
 
-    Set<ActorRef<WebPublisherProtocol.Command>> reachablePublishers() {
+    Set<ActorRef<Command>> reachablePublishers() {
         return reachable;
     }
 

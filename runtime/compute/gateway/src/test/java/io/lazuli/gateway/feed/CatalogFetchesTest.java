@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.NodeId;
 import io.lazuli.spec.web.WebCatalog;
-import io.lazuli.spec.web.WebPublisherProtocol;
+import io.lazuli.spec.web.WebPublisherProtocol.Command;
 import io.lazuli.spec.web.WebReport;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +21,8 @@ class CatalogFetchesTest {
 
     private static final int OWN = 2;
 
-    private final List<ActorRef<WebPublisherProtocol.Command>> publishers =
-            IntStream.range(0, 3).mapToObj(node -> TestInbox.<WebPublisherProtocol.Command>create("node-" + node).getRef()).toList();
+    private final List<ActorRef<Command>> publishers =
+            IntStream.range(0, 3).mapToObj(node -> TestInbox.<Command>create("node-" + node).getRef()).toList();
     private final WebReports reports = new WebReports();
     private final CatalogFetches fetches = new CatalogFetches(new NodeId("node-" + OWN), reports);
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.lazuli.kernel.NodeId;
 import io.lazuli.spec.web.WebCatalog;
-import io.lazuli.spec.web.WebPublisherProtocol;
+import io.lazuli.spec.web.WebPublisherProtocol.Command;
 import io.lazuli.spec.web.WebReport;
 import io.lazuli.testsupport.TestSeed;
 import java.time.Duration;
@@ -102,7 +102,7 @@ class CatalogSimulationTest {
     }
 
     private WebReport firstReport(int node) {
-        return new WebReport(TestInbox.<WebPublisherProtocol.Command>create("publisher" + random.nextLong()).getRef(),
+        return new WebReport(TestInbox.<Command>create("publisher" + random.nextLong()).getRef(),
                 new NodeId("node-" + node), 1, WebCatalog.UNKNOWN, List.of());
     }
 
@@ -114,7 +114,7 @@ class CatalogSimulationTest {
     }
 
     private void list() {
-        Set<ActorRef<WebPublisherProtocol.Command>> all = published.stream().map(WebReport::publisher).collect(Collectors.toSet());
+        Set<ActorRef<Command>> all = published.stream().map(WebReport::publisher).collect(Collectors.toSet());
         reports.list(all, all);
     }
 

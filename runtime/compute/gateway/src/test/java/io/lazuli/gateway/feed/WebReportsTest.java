@@ -9,7 +9,7 @@ import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceState;
 import io.lazuli.spec.web.WebCatalog;
 import io.lazuli.spec.web.WebInstance;
-import io.lazuli.spec.web.WebPublisherProtocol;
+import io.lazuli.spec.web.WebPublisherProtocol.Command;
 import io.lazuli.spec.web.WebReport;
 import io.lazuli.spec.web.WebRoleInfo;
 import java.util.List;
@@ -25,8 +25,8 @@ class WebReportsTest {
     private static final NodeId NODE = new NodeId("node-1");
     private static final WebCatalog CATALOG = new WebCatalog(2, 1, List.of(), Set.of());
 
-    private final ActorRef<WebPublisherProtocol.Command> first = TestInbox.<WebPublisherProtocol.Command>create("first").getRef();
-    private final ActorRef<WebPublisherProtocol.Command> second = TestInbox.<WebPublisherProtocol.Command>create("second").getRef();
+    private final ActorRef<Command> first = TestInbox.<Command>create("first").getRef();
+    private final ActorRef<Command> second = TestInbox.<Command>create("second").getRef();
     private final WebReports reports = new WebReports();
 
     @BeforeEach
@@ -75,7 +75,7 @@ class WebReportsTest {
         return reports.instances().stream().map(instance -> instance.key().toString()).toList();
     }
 
-    private static WebReport report(ActorRef<WebPublisherProtocol.Command> publisher, long sequence, WebCatalog catalog, String... keys) {
+    private static WebReport report(ActorRef<Command> publisher, long sequence, WebCatalog catalog, String... keys) {
         return new WebReport(publisher, NODE, sequence, catalog, Stream.of(keys)
                 .map(key -> new WebInstance(InstanceKey.parse(key), "127.0.0.1", 20_000, InstanceState.READY, "")).toList());
     }

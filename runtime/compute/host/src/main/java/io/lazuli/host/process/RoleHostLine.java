@@ -3,6 +3,7 @@ package io.lazuli.host.process;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigSyntax;
@@ -25,17 +26,15 @@ import io.lazuli.host.process.RoleHostMessage.StartCode;
 import io.lazuli.host.process.RoleHostMessage.StopCode;
 import io.lazuli.host.process.RoleHostMessage.Up;
 import io.lazuli.role.CloudService;
-import io.lazuli.role.delivery.QueueOptions;
 import io.lazuli.spec.agent.NodeAgentProtocol.PeerInfo;
+import io.lazuli.spec.conf.RoleKeyTable;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceState;
 import io.lazuli.spec.instance.StorageAccess;
 import io.lazuli.spec.instance.WorkflowAccess;
 import io.lazuli.spec.role.DatabaseAccess;
-import io.lazuli.spec.role.EntityOptions;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleOptions;
-import io.lazuli.spec.role.WebOptions;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -164,7 +163,6 @@ final class RoleHostLine {
                 json.getString("account"), json.getString("accountKey"));
     }
 
-    /** Only the options of the heartbeat, the queue, HTTP commands, pipelined writes, workflows and the site concern a role host. */
     private static void code(Map<String, Object> json, CodeSpec code) {
         instance(json, code.key(), code.run());
         json.put("generation", code.generation());
@@ -175,18 +173,7 @@ final class RoleHostLine {
         json.put("interruptAfterMillis", code.interruptAfterMillis());
         json.put("jar", code.jars().jar().toString());
         json.put("libraries", code.jars().libraries().stream().map(Path::toString).toList());
-        json.put("heartbeatTimeoutMillis", code.options().heartbeatTimeoutMillis());
-        json.put("http", code.options().entity().httpCommands());
-        json.put("pipelined", code.options().entity().pipelined());
-        json.put("maxSteps", code.options().maxSteps());
-        json.put("holdsOnException", code.options().holdsOnException());
-        json.put("site", code.options().web().site());
-        json.put("fallback", code.options().web().fallback());
-        QueueOptions queue = code.options().queue();
-        json.put("queue", Map.of(
-                "name", queue.name(), "concurrency", queue.concurrency(), "maxAttempts", queue.maxAttempts(),
-                "base64", queue.base64(), "retryDelayMillis", queue.retryDelayMillis(),
-                "visibilityTimeoutMillis", queue.visibilityTimeoutMillis(), "blobs", queue.blobs()));
+        json.put("options", RoleKeyTable.forRoleHost(code.options()));
         code.grant().storage().ifPresent(access -> storage(json, access));
         json.put("databases", code.grant().databases().stream().map(database -> Map.of(
                 "name", database.name(), "host", database.host(), "port", database.port(), "user", database.user(),
@@ -215,14 +202,7 @@ final class RoleHostLine {
         return new CodeSpec(
                 key(json), json.getLong("generation"), json.getLong("run"), RoleKind.valueOf(json.getString("kind")),
                 json.getString("roleClass"), settings, json.getLong("stopTimeoutMillis"), json.getLong("interruptAfterMillis"),
-                new RoleJars(Path.of(json.getString("jar")), libraries),
-                new RoleOptions(List.of(), "", 0, json.getLong("heartbeatTimeoutMillis"), List.of(), false)
-                        .withWeb(new WebOptions(0, 0, "", false, false, "", false,
-                                json.getString("site"), json.getString("fallback")))
-                        .withMaxSteps(json.getInt("maxSteps")).withHoldOnException(json.getBoolean("holdsOnException"))
-                        .withQueue(queue(json.getConfig("queue"))).withEntity(new EntityOptions(
-                                json.getStringList("http"), "", EntityOptions.DEFAULT.idleTimeoutMillis(),
-                                EntityOptions.DEFAULT.maxLive(), json.getBoolean("pipelined"))),
+                new RoleJars(Path.of(json.getString("jar")), libraries), options(json.getObject("options")),
                 json.getInt("memoryMib"),
                 new CodePlace(
                         json.getString("host"), json.getInt("port"), Path.of(json.getString("workDirectory")),
@@ -252,10 +232,13 @@ final class RoleHostLine {
         return texts;
     }
 
-    private static QueueOptions queue(Config json) {
-        return new QueueOptions(
-                json.getString("name"), json.getInt("concurrency"), json.getInt("maxAttempts"), json.getBoolean("base64"),
-                json.getLong("retryDelayMillis"), json.getLong("visibilityTimeoutMillis"), json.getString("blobs"));
+    /** It does not use the table of keys, which would slow the start of a role host. */
+    private static RoleOptions options(ConfigObject byPath) {
+        RoleOptions options = RoleOptions.NONE;
+        for (Map.Entry<String, Object> value : byPath.unwrapped().entrySet()) {
+            options = options.with(value.getKey(), value.getValue());
+        }
+        return options;
     }
 
     private static void instance(Map<String, Object> json, InstanceKey key, long run) {

@@ -127,7 +127,7 @@ class CrashedLinkTest extends AgentFixture {
 
     private static InstanceSpec spec(int index, String onStop) {
         return new InstanceSpec(InstanceKey.parse("d/flow/" + index), 1, digest, RoleKind.WORKFLOW, "t.Flow", Isolation.SERVICE,
-                Map.of("on-stop", onStop), 500, 64, RoleOptions.NONE.withOwnHeap().withMaxSteps(1));
+                Map.of("on-stop", onStop), 500, 64, RoleOptions.NONE.withOwnHeap().with("maxSteps", 1));
     }
 
     private Link link(int index) throws InterruptedException {

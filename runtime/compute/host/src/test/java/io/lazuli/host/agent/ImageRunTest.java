@@ -207,7 +207,7 @@ class ImageRunTest extends ImageFixture {
 
     @Test
     void theMemoryLimitHolds() {
-        options = options.withSizing(new Sizing(ScaleRule.NONE, new Resources(48, 1_000), false));
+        options = options.with("sizing", new Sizing(ScaleRule.NONE, new Resources(48, 1_000), false));
         image.command("sh", "-c", "dd if=/dev/zero bs=100M count=1 | sleep 600");
         assertFails("killed it at its limit of 48 MiB");
     }

@@ -228,6 +228,6 @@ class ResourceLimitsTest extends AgentFixture {
     private static InstanceSpec spec(
             String key, Isolation isolation, List<String> command, Resources resources, Map<String, String> settings) {
         return new InstanceSpec(InstanceKey.parse(key), 1, digest, RoleKind.WORKER, "Main", isolation, settings, NEVER_MILLIS, 32,
-                new RoleOptions(command, "", 0, 0, List.of(), true).withSizing(new Sizing(ScaleRule.NONE, resources, false)));
+                new RoleOptions(command, "", 0, 0, List.of(), true).with("sizing", new Sizing(ScaleRule.NONE, resources, false)));
     }
 }

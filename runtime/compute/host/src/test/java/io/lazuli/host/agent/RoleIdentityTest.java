@@ -235,6 +235,6 @@ class RoleIdentityTest extends AgentFixture {
         List<String> command = script.length == 0 ? List.of() : List.of("sh", "-c", script[0]);
         return new InstanceSpec(new InstanceKey("shop", "main", index), 1, digest, RoleKind.WORKER, "Main",
                 command.isEmpty() ? Isolation.SERVICE : Isolation.PROCESS, Map.of(), NEVER_MILLIS, 64,
-                new RoleOptions(command, "", 0, 0, List.of(), true).withIdentity(identity));
+                new RoleOptions(command, "", 0, 0, List.of(), true).with("identity", identity));
     }
 }

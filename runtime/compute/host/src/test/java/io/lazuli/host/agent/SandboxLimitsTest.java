@@ -255,7 +255,7 @@ class SandboxLimitsTest extends ImageFixture {
 
     private InstanceSpec image(int memoryMib, String script) {
         image.command("sh", "-c", script);
-        options = RoleOptions.NONE.withSizing(sizing(memoryMib));
+        options = RoleOptions.NONE.with("sizing", sizing(memoryMib));
         return spec();
     }
 
@@ -266,7 +266,7 @@ class SandboxLimitsTest extends ImageFixture {
     private InstanceSpec program(String key, int memoryMib, String script) {
         return new InstanceSpec(InstanceKey.parse(key), 1, digest(), RoleKind.WORKER, "", Isolation.PROCESS, Map.of(),
                 NEVER_MILLIS, 32, new RoleOptions(List.of("sh", "-c", script), "", 0, 0, List.of(), true)
-                        .withSizing(sizing(memoryMib)))
+                        .with("sizing", sizing(memoryMib)))
                 .withTenancy(new Tenancy(Tenancy.DEFAULT.project(), Tenancy.DEFAULT.account(), true));
     }
 

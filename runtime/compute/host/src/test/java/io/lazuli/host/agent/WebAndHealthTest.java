@@ -192,7 +192,7 @@ class WebAndHealthTest extends AgentFixture {
     @Test
     void aRoleHostServesASite() throws IOException {
         assign(1, web(KEY, StaticSite.class.getName(), Isolation.SERVICE,
-                RoleOptions.NONE.withWeb(new WebOptions(0, 0, "", false, false, "", false, ".", "Plain.class"))));
+                RoleOptions.NONE.with("web", new WebOptions(0, 0, "", false, false, "", false, ".", "Plain.class"))));
         assertTrue(get(awaitState(KEY, InstanceState.READY), "/any/page").contains("HttpHandler"));
     }
 

@@ -21,7 +21,7 @@ class HealthCheckTest {
 
     private HealthCheck accepting(String statuses) {
         return new HealthCheck(new RoleOptions(List.of(), "/up", 0, 0, List.of(), false)
-                .withWeb(new WebOptions(0, 0, statuses, false, false, "", false, "", "")), 2_000, () -> names);
+                .with("web", new WebOptions(0, 0, statuses, false, false, "", false, "", "")), 2_000, () -> names);
     }
 
     /** Each 301 leads to HTTPS. */

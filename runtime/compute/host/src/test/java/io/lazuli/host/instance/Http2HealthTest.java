@@ -139,7 +139,7 @@ class Http2HealthTest {
 
     private Result check(int port, HttpProtocol protocol, String path, String service) {
         RoleOptions options = new RoleOptions(List.of(), path, 0, 0, List.of(), false)
-                .withWeb(new WebOptions(0, 0, "", false, false, "", false, "", "", protocol, service, GatewayPolicy.NONE));
+                .with("web", new WebOptions(0, 0, "", false, false, "", false, "", "", protocol, service, GatewayPolicy.NONE));
         return HealthProbe.check(ProcessHandle.current().pid(), LOOPBACK, port,
                 new HealthCheck(options, timeoutMillis, () -> List.of("shop.test"))).toCompletableFuture().join();
     }

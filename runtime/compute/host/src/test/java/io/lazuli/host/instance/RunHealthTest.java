@@ -90,7 +90,7 @@ class RunHealthTest {
 
     private static RunHealth with(long timeoutMillis, long intervalMillis) {
         WebOptions web = new WebOptions(timeoutMillis, intervalMillis, "", false, false, "", false, "", "");
-        return new RunHealth(SETTINGS, RoleKind.WEB, RoleOptions.NONE.withWeb(web), 20_000);
+        return new RunHealth(SETTINGS, RoleKind.WEB, RoleOptions.NONE.with("web", web), 20_000);
     }
 
     @Test

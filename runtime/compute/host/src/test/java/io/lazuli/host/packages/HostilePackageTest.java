@@ -15,6 +15,8 @@ import io.lazuli.packing.input.StoredInput;
 import io.lazuli.spec.conf.InvalidPackageException;
 import io.lazuli.spec.conf.PackageDescription;
 import io.lazuli.spec.conf.PackageManifest;
+import io.lazuli.spec.conf.RoleKeyTable;
+import io.lazuli.spec.conf.RoleLevels;
 import io.lazuli.spec.conf.RoleQuantities;
 import io.lazuli.spec.conf.ServiceConf;
 import io.lazuli.testsupport.HostileText;
@@ -79,7 +81,7 @@ class HostilePackageTest {
             assertRefused("expands to more than", () -> manifest(WEB + doubling, Map.of()));
             assertRefused("expands to more than", () -> manifest(WEB, Map.of("depends-on", "[x]\n" + doubling)));
             assertThrows(ConfigException.class, () -> RoleQuantities.of(WEB + doubling));
-            assertThrows(ConfigException.class, () -> RoleQuantities.hasSizing(WEB + doubling));
+            assertThrows(ConfigException.class, () -> RoleLevels.ofText(WEB + doubling));
         }
 
         public static void aLongProcfileIsRefused(Random random, Path directory) throws IOException, PackingException {
@@ -101,7 +103,7 @@ class HostilePackageTest {
         }
 
         public static void anyValueOfAnyKeyIsTakenOrRefused(Random random, Path directory) {
-            for (String key : ServiceConf.ROLE_KEYS.stream().sorted().toList()) {
+            for (String key : RoleKeyTable.namesIn("")) {
                 String value = HostileText.of(random, 20_000, "9", "1,", "1.", "a.", "a-", "/", "*", " ", "1h ", "$(", ":", "e9");
                 try {
                     manifest(WEB + "roles.web." + key + " =" + "\n".repeat(999) + "\"" + value + "\"", Map.of());

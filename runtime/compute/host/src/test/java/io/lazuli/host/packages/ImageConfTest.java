@@ -6,15 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.packing.Packer;
 import io.lazuli.packing.image.ImageLock;
-import io.lazuli.spec.conf.ImageConf;
 import io.lazuli.spec.conf.InvalidPackageException;
 import io.lazuli.spec.conf.PackageDescription;
 import io.lazuli.spec.conf.PackageLimits;
 import io.lazuli.spec.conf.PackageManifest;
 import io.lazuli.spec.conf.RoleKeys;
-import io.lazuli.spec.conf.RoleQuantities;
+import io.lazuli.spec.conf.RoleLevels;
 import io.lazuli.spec.role.ImageHealth;
 import io.lazuli.spec.role.ImageOptions;
 import io.lazuli.spec.role.ImageProcess;
@@ -133,7 +133,9 @@ class ImageConfTest {
     void oddValuesAreTakenOrRefused() {
         Random random = new Random(TestSeed.get());
         List<String> parts = List.of("[", "]", "\"", ",", "/", "..", "db", "1", " ", "${a}", "{", "\n", "\0", "off", "null");
-        List<String> keys = RoleKeys.SETTABLE.stream().filter(key -> ImageConf.isKey(key.split("\\.")[0])).toList();
+        List<String> keys = RoleKeys.SETTABLE.stream()
+                .filter(key -> RoleLevels.ofVersion(List.of(), Map.of("web", Map.of(key, "")))
+                        .anyMatch(feature -> feature.level() == FormatLevel.IMAGES)).toList();
         for (int round = 0; round < 200; round++) {
             String value = random.ints(random.nextInt(5), 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());
             try {
@@ -160,9 +162,9 @@ class ImageConfTest {
 
     @Test
     void earlierVersionsGetNeitherALockNorADependency() {
-        assertTrue(RoleQuantities.hasImageKeys(LOCK.addedTo("roles.a.kind = web")));
-        assertTrue(RoleQuantities.hasImageKeys("roles.a.depends-on = []"));
-        assertFalse(RoleQuantities.hasImageKeys("roles.a.ports.b = 1"));
+        assertTrue(hasImageKeys(LOCK.addedTo("roles.a.kind = web")));
+        assertTrue(hasImageKeys("roles.a.depends-on = []"));
+        assertFalse(hasImageKeys("roles.a.ports.b = 1"));
     }
 
     private static PackageDescription description(String more) {
@@ -183,5 +185,9 @@ class ImageConfTest {
     private static void assertRefused(String words, Executable reading) {
         String message = assertThrows(InvalidPackageException.class, reading).getMessage();
         assertTrue(message.contains(words), message);
+    }
+
+    private static boolean hasImageKeys(String serviceConf) {
+        return RoleLevels.ofText(serviceConf).stream().anyMatch(feature -> feature.level() == FormatLevel.IMAGES);
     }
 }

@@ -45,7 +45,7 @@ class JavaOptionsTest {
     void aCommandThatNamesTheVariableDoesNotGetItTwice() {
         assertEquals(List.of(), JavaOptions.variablesOf(role("java,$(JAVA_OPTS),A")));
         assertEquals(List.of("JAVA_OPTS", "CATALINA_OPTS"),
-                JavaOptions.variablesOf(role("java").withWeb(new WebOptions(0, 0, "", true, false, ".", false, "", ""))));
+                JavaOptions.variablesOf(role("java").with("web", new WebOptions(0, 0, "", true, false, ".", false, "", ""))));
     }
 
     @ParameterizedTest

@@ -41,7 +41,7 @@ class RoleHostLineTest {
                 new RoleHostMessage.StartCode(new CodeSpec(
                         KEY, 4, Long.MAX_VALUE, RoleKind.ACTOR, "a.B$C", Map.of("a.b", ODD, "empty", ""), 5, 6,
                         new RoleJars(Path.of("/x.jar"), List.of(Path.of("/l/1.jar"), Path.of("/l/2.jar"))),
-                        new RoleOptions(List.of(), "", 0, 7, List.of(), false).withHoldOnException(true), 8,
+                        new RoleOptions(List.of(), "", 0, 7, List.of(), false).with("holdsOnException", true), 8,
                         new CodePlace("::1", 20_000, Path.of("/w/a b"), URI.create("http://h:3/.lazuli/roles/d/"),
                                 new LinkAddress(4, "secret", 5)))),
                 new RoleHostMessage.StopCode(KEY, 1),

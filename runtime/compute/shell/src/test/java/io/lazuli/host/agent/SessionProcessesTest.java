@@ -250,7 +250,7 @@ class SessionProcessesTest extends ImageFixture {
         VolumeMount mount = new VolumeMount("data", place == Place.IMAGE ? "/data" : "data", 1 << 20);
         options = new RoleOptions(List.of(command), "", 0, 0, List.of(), true)
                 .withVolumes(new VolumeOptions(List.of(mount), false, "", 0))
-                .withSizing(new Sizing(ScaleRule.NONE, new Resources(128, 0), false));
+                .with("sizing", new Sizing(ScaleRule.NONE, new Resources(128, 0), false));
         InstanceSpec ofImage = spec();
         return place == Place.IMAGE ? ofImage : new InstanceSpec(ofImage.key(), ofImage.generation(), digest(), kind, "",
                 Isolation.PROCESS, Map.of(), NEVER_MILLIS, 32, options).withSecrets(ofImage.secrets())

@@ -18,7 +18,6 @@ final class DependencyConf {
 
     static final String DEPENDS_ON = "depends-on";
     static final String STARTS_AFTER = "starts-after";
-    static final List<String> KEYS = List.of(DEPENDS_ON, STARTS_AFTER);
 
     /** Their new version takes calls only after the jobs of its update. */
     private static final Set<RoleKind> CALLED_KINDS = Set.of(RoleKind.ACTOR, RoleKind.ENTITY, RoleKind.WORKFLOW);
@@ -35,10 +34,6 @@ final class DependencyConf {
                 .sorted(Comparator.comparingInt(role -> role.options().beforeUpdate()))
                 .forEach(job -> visit(job.name(), new ArrayList<>()));
         all.forEach(role -> visit(role.name(), new ArrayList<>()));
-    }
-
-    static ImageOptions added(ImageOptions options, SettingsReader role) {
-        return options.withDependencies(ImageConf.names(role, DEPENDS_ON), ImageConf.names(role, STARTS_AFTER));
     }
 
     /** A job that a role waits for runs before each update, as if {@code before-update} listed it. */

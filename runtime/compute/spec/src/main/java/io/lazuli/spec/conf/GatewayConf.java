@@ -1,21 +1,17 @@
 package io.lazuli.spec.conf;
 
 import io.lazuli.kernel.SettingsReader;
-import io.lazuli.packing.PageKeys;
 import io.lazuli.spec.role.GatewayPolicy;
 import io.lazuli.spec.role.HttpProtocol;
 import io.lazuli.spec.role.RequestLimits;
-import io.lazuli.spec.role.RoleKind;
-import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.role.RoleSpec;
 import io.lazuli.spec.role.Route;
-import io.lazuli.spec.role.WebOptions;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reads the keys of a role in {@code service.conf} that become its {@link HttpProtocol} and its {@link GatewayPolicy}. */
 public final class GatewayConf {
@@ -28,17 +24,10 @@ public final class GatewayConf {
     public static final long MIN_TIMEOUT_MILLIS = 100;
     public static final long MAX_TIMEOUT_MILLIS = 86_400_000;
     public static final long MAX_BODY_BYTES = 1L << 50;
-    static final String RATE_BURST = "rate-burst";
 
-    private static final String PROTOCOL = "protocol";
-    private static final String HEALTH_SERVICE = "health-service";
-    private static final String COMPRESSION = "compression";
     private static final String RATE_LIMIT = "rate-limit";
 
-    static final List<String> KEYS = List.of(PROTOCOL, HEALTH_SERVICE, COMPRESSION, CANONICAL_HOST, RESPONSE_HEADERS,
-            SILENCE_TIMEOUT, STREAM_SILENCE_TIMEOUT, MAX_BODY_SIZE, RATE_LIMIT, RATE_BURST, PageKeys.ERROR, PageKeys.MAINTENANCE);
-
-    private static final int MAX_RATE_REQUESTS = 1_000_000;
+    static final int MAX_RATE_REQUESTS = 1_000_000;
     private static final int MAX_SERVICE_CHARS = 256;
     /** It also takes nginx's form, {@code 10r/s}. */
     private static final Pattern RATE = Pattern.compile("([1-9]\\d{0,6}) ?r?/ ?(s|sec|second|m|min|minute|h|hour)");
@@ -46,62 +35,51 @@ public final class GatewayConf {
 
     private GatewayConf() {}
 
-    /** Whether versions before format level 28 do not know this key of a role. */
-    public static boolean isKey(String key) {
-        return KEYS.contains(key) || key.startsWith(RESPONSE_HEADERS + ".");
+    static HttpProtocol protocol(RoleDraft role, String key) {
+        HttpProtocol protocol = HttpProtocol.valueOf(role.oneOf(key, "http1", "http2", "grpc").toUpperCase(Locale.ROOT));
+        if (protocol.isHttp2() && (!role.options().isProgram() || role.options().web().runsWar())) {
+            throw role.wrong(key, "is only for programs and images; remove it, since clients can use HTTP/2 with any role");
+        }
+        return protocol;
     }
 
-    /** @param program whether the role is a process of its own */
-    static RoleOptions added(RoleOptions options, SettingsReader role, RoleKind kind, boolean program) {
-        for (String key : KEYS) {
-            if (role.has(key) && !options.servesHttp(kind)) {
-                throw role.wrong(key, "is only for kind = web and entities with 'http', because other roles take no requests");
-            }
-        }
-        HttpProtocol protocol = !role.has(PROTOCOL) ? HttpProtocol.HTTP1
-                : HttpProtocol.valueOf(role.oneOf(PROTOCOL, "http1", "http2", "grpc").toUpperCase(Locale.ROOT));
-        if (protocol.isHttp2() && (!program || options.web().runsWar())) {
-            throw role.wrong(PROTOCOL, "is only for programs and images; remove it, since clients can use HTTP/2 with any role");
-        }
-        return options.withWeb(options.web().withGatewayKeys(protocol, healthService(role, protocol), new GatewayPolicy(
-                role.has(COMPRESSION) && role.bool(COMPRESSION), canonicalHost(role), ResponseHeaderConf.read(role), limits(role),
-                page(role, PageKeys.ERROR), page(role, PageKeys.MAINTENANCE))));
-    }
-
-    private static String healthService(SettingsReader role, HttpProtocol protocol) {
-        String name = text(role, HEALTH_SERVICE);
-        if (!name.isEmpty() && (protocol != HttpProtocol.GRPC || role.has("health"))) {
-            throw role.wrong(HEALTH_SERVICE, "is only for gRPC's health check, which needs protocol = grpc and no 'health'");
+    static String healthService(RoleDraft role, String key) {
+        String name = text(role, key);
+        if (!name.isEmpty() && (role.options().web().protocol() != HttpProtocol.GRPC || role.has("health"))) {
+            throw role.wrong(key, "is only for gRPC's health check, which needs protocol = grpc and no 'health'");
         }
         if (name.length() > MAX_SERVICE_CHARS || !name.matches("\\p{Graph}*")) {
-            throw role.wrong(HEALTH_SERVICE, "must be a name such as shop.Cart, of at most " + MAX_SERVICE_CHARS + " characters");
+            throw role.wrong(key, "must be a name such as shop.Cart, of at most " + MAX_SERVICE_CHARS + " characters");
         }
         return name;
     }
 
-    private static String canonicalHost(SettingsReader role) {
-        String host = text(role, CANONICAL_HOST);
+    static String canonicalHost(SettingsReader role, String key) {
+        String host = text(role, key);
         String rule = "must be one host name such as www.example.org, without a scheme, a port or a path";
         if (host.contains("/") || host.contains("*")) {
-            throw role.wrong(CANONICAL_HOST, rule);
+            throw role.wrong(key, rule);
         }
         try {
             return host.isEmpty() ? "" : Route.parse(host).host();
         } catch (IllegalArgumentException e) {
-            throw role.wrong(CANONICAL_HOST, host.contains(":") ? rule : e.getMessage());
+            throw role.wrong(key, host.contains(":") ? rule : e.getMessage());
         }
     }
 
-    private static RequestLimits limits(SettingsReader role) {
-        if (role.has(RATE_BURST) && !role.has(RATE_LIMIT)) {
-            throw role.wrong(RATE_BURST, "needs a 'rate-limit', such as 100/s");
-        }
-        Optional<Matcher> rate = rate(role);
-        int requests = rate.map(found -> Integer.parseInt(found.group(1))).orElse(0);
-        return new RequestLimits(timeoutMillis(role, SILENCE_TIMEOUT), timeoutMillis(role, STREAM_SILENCE_TIMEOUT),
-                role.has(MAX_BODY_SIZE) ? role.bytesIn(MAX_BODY_SIZE, 1, MAX_BODY_BYTES) : 0,
-                requests, rate.map(found -> PERIOD_MILLIS.get(found.group(2).charAt(0))).orElse(0L),
-                rate.isPresent() && role.has(RATE_BURST) ? role.intIn(RATE_BURST, 1, MAX_RATE_REQUESTS) : requests);
+    static int rateRequests(SettingsReader role, String key) {
+        return rate(role).map(found -> Integer.parseInt(found.group(1))).orElse(0);
+    }
+
+    static long ratePeriodMillis(SettingsReader role) {
+        return rate(role).map(found -> PERIOD_MILLIS.get(found.group(2).charAt(0))).orElse(0L);
+    }
+
+    /** As a {@code service.conf} could have it. */
+    static String rateText(RoleSpec role) {
+        RequestLimits limits = role.options().web().policy().limits();
+        return PERIOD_MILLIS.keySet().stream().filter(unit -> PERIOD_MILLIS.get(unit) == limits.ratePeriodMillis())
+                .map(unit -> limits.rateRequests() + "/" + unit).collect(Collectors.joining());
     }
 
     private static Optional<Matcher> rate(SettingsReader role) {
@@ -116,11 +94,7 @@ public final class GatewayConf {
         return Optional.of(rate);
     }
 
-    private static long timeoutMillis(SettingsReader role, String key) {
-        return role.has(key) ? role.millisIn(key, MIN_TIMEOUT_MILLIS, MAX_TIMEOUT_MILLIS) : 0;
-    }
-
-    private static String page(SettingsReader role, String key) {
+    static String page(SettingsReader role, String key) {
         if (text(role, key).contains("://")) {
             throw role.wrong(key, "must be a file of the package, such as error.html, and no URL");
         }
@@ -129,31 +103,5 @@ public final class GatewayConf {
 
     private static String text(SettingsReader role, String key) {
         return role.has(key) ? role.stringOrEmpty(key).strip() : "";
-    }
-
-    /** The values that differ from the defaults, by their keys, as a {@code service.conf} could have them. */
-    public static Map<String, String> values(WebOptions web) {
-        GatewayPolicy policy = web.policy();
-        RequestLimits limits = policy.limits();
-        Map<String, String> values = new HashMap<>(Map.of(
-                PROTOCOL, web.protocol().isHttp2() ? web.protocol().name().toLowerCase(Locale.ROOT) : "",
-                HEALTH_SERVICE, web.healthService(), COMPRESSION, policy.compression() ? "on" : "",
-                CANONICAL_HOST, policy.canonicalHost(), SILENCE_TIMEOUT, unlessZero(limits.silenceTimeoutMillis(), " ms"),
-                STREAM_SILENCE_TIMEOUT, unlessZero(limits.streamSilenceTimeoutMillis(), " ms"),
-                MAX_BODY_SIZE, unlessZero(limits.maxBodyBytes(), " bytes"), RATE_BURST, unlessZero(limits.rateBurst(), ""),
-                PageKeys.ERROR, policy.errorPage().path(), PageKeys.MAINTENANCE, policy.maintenancePage().path()));
-        PERIOD_MILLIS.forEach((unit, millis) -> {
-            if (millis == limits.ratePeriodMillis()) {
-                values.put(RATE_LIMIT, limits.rateRequests() + "/" + unit);
-            }
-        });
-        values.values().removeIf(String::isEmpty);
-        policy.responseHeaders()
-                .forEach((name, value) -> values.put(RESPONSE_HEADERS + "." + name, value.isEmpty() ? "\"\"" : value));
-        return values;
-    }
-
-    private static String unlessZero(long number, String unit) {
-        return number == 0 ? "" : number + unit;
     }
 }

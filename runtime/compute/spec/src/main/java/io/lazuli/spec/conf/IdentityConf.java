@@ -3,7 +3,7 @@ package io.lazuli.spec.conf;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.spec.role.IdentityOptions;
 import io.lazuli.spec.role.Isolation;
-import io.lazuli.spec.role.SignInRule;
+import io.lazuli.spec.role.RoleOptions;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -15,13 +15,7 @@ public final class IdentityConf {
     public static final String SIGN_IN = "sign-in";
     public static final String GROUPS = "sign-in-groups";
     public static final String EXEMPT = "sign-in-exempt";
-    /** Versions before format level 18 do not know it. */
     public static final String ORIGINS = "sign-in-origins";
-
-    private static final String IDENTITY = "identity";
-
-    /** Versions before format level 15 know none of them. */
-    public static final List<String> KEYS = List.of(IDENTITY, SIGN_IN, GROUPS, EXEMPT, ORIGINS);
 
     /** Of each list. One message has the rules of all web roles of the cloud. */
     private static final int MAX_LIST_CHARS = 512;
@@ -33,32 +27,29 @@ public final class IdentityConf {
 
     private IdentityConf() {}
 
-    /** @param served whether the gateway passes requests to the role */
-    static IdentityOptions options(SettingsReader role, boolean served, Isolation isolation) {
-        boolean managed = role.has(IDENTITY) && role.oneOf(IDENTITY, "on", "off").equals("on");
-        if (managed && isolation == Isolation.NODE) {
-            throw role.wrong(IDENTITY, "needs a process of the role's own; use isolation = service");
+    static boolean managed(RoleDraft role, String key) {
+        boolean managed = role.oneOf(key, "on", "off").equals("on");
+        if (managed && role.spec().isolation() == Isolation.NODE) {
+            throw role.wrong(key, "needs a process of the role's own; use isolation = service");
         }
-        return new IdentityOptions(managed, signIn(role, served));
+        return managed;
     }
 
-    private static SignInRule signIn(SettingsReader role, boolean served) {
-        for (String key : List.of(SIGN_IN, GROUPS, EXEMPT, ORIGINS)) {
-            if (role.has(key) && !served) {
-                throw role.wrong(key, "is only for kind = web and for entities with 'http'; other roles take no requests");
-            }
-            if (role.has(key) && !role.has(SIGN_IN)) {
-                throw role.wrong(key, "has no effect without 'sign-in'; add sign-in = required");
-            }
-        }
-        if (!role.has(SIGN_IN)) {
-            return SignInRule.OFF;
-        }
-        String mode = role.oneOf(SIGN_IN, "off", "optional", "required");
-        return new SignInRule(SignInRule.Mode.valueOf(mode.toUpperCase(Locale.ROOT)),
-                list(role, GROUPS).map(group -> group(role, group)).distinct().toList(),
-                list(role, EXEMPT).map(path -> prefix(role, path)).distinct().toList(), 0,
-                list(role, ORIGINS).map(origin -> origin(role, origin)).distinct().toList()).ofDeployment(0);
+    static List<String> groups(SettingsReader role, String key) {
+        return list(role, key).map(group -> group(role, group)).distinct().toList();
+    }
+
+    static List<String> exempt(SettingsReader role, String key) {
+        return list(role, key).map(path -> prefix(role, path)).distinct().toList();
+    }
+
+    static List<String> origins(SettingsReader role, String key) {
+        return list(role, key).map(origin -> origin(role, origin)).distinct().toList();
+    }
+
+    /** A sign-in that is off keeps none of its lists. */
+    static RoleOptions withoutIdleSignIn(RoleOptions options) {
+        return options.with("identity.signIn", options.identity().signIn().ofDeployment(0));
     }
 
     private static String origin(SettingsReader role, String typed) {
@@ -92,7 +83,7 @@ public final class IdentityConf {
 
     /** A list that is set by hand comes as one text: {@code a,b}, or as in the file. */
     private static Stream<String> list(SettingsReader role, String key) {
-        List<String> items = !role.has(key) ? List.of() : role.isList(key) ? role.strings(key)
+        List<String> items = role.isList(key) ? role.strings(key)
                 : ITEM.matcher(role.stringOrEmpty(key).strip().replaceFirst("^\\[(.*)]$", "$1").strip()).results()
                         .map(item -> item.group(1) != null ? item.group(1) : item.group(2).strip()).toList();
         if (items.stream().mapToInt(String::length).sum() > MAX_LIST_CHARS) {

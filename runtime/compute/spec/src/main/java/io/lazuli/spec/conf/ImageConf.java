@@ -3,39 +3,25 @@ package io.lazuli.spec.conf;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import io.lazuli.kernel.SettingsReader;
-import io.lazuli.packing.image.ImageLock;
-import io.lazuli.spec.role.ImageHealth;
 import io.lazuli.spec.role.ImageOptions;
-import io.lazuli.spec.role.ImageProcess;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleManifest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads the keys of a role in {@code service.conf} that become its {@link ImageOptions}. */
 public final class ImageConf {
 
-    static final String IMAGE = "image";
-    static final String COMMAND = "command";
-    static final String ENTRYPOINT = "entrypoint";
     static final String HEALTH_CHECK = "health-check";
     static final String ALIASES = "aliases";
-    static final List<String> HEALTH_KEYS = List.of(COMMAND, "interval", "retries", "start-period", "timeout");
-
-    private static final String PORT = "port";
-    private static final String DIRECTORY = "working-directory";
-    private static final String USER = "user";
-    private static final String STOP_SIGNAL = "stop-signal";
-    private static final String ANY_PORT = "any-port";
-
-    static final List<String> KEYS =
-            List.of(IMAGE, PORT, ENTRYPOINT, DIRECTORY, USER, STOP_SIGNAL, HEALTH_CHECK, MountedFiles.KEY, ANY_PORT, ALIASES);
-
+    static final KeyType<Map<String, String>> MANIFESTS = KeyType.<Map<String, String>>unread("")
+            .shownBy((key, manifests) -> Map.of(key, String.join(", ", new TreeSet<>(manifests.keySet()))));
     private static final Pattern REFERENCE = Pattern.compile("\\P{C}{1,512}");
     private static final Pattern ABSOLUTE = Pattern.compile("/\\P{C}{0,1023}");
     private static final Pattern USER_AND_GROUP = Pattern.compile("\\w[\\w.@$-]{0,63}(:\\w[\\w.@$-]{0,63})?");
@@ -44,52 +30,28 @@ public final class ImageConf {
             + "|RTMIN(\\+([1-9]|1[0-5]))?|RTMAX(-([1-9]|1[0-4]))?)");
     private static final Pattern ALIAS = Pattern.compile("(?=.{1,253}$)(?![0-9.]+$|localhost$)[\\w-]{1,63}(\\.[\\w-]{1,63})*");
     private static final int MAX_ALIASES = 16;
-    private static final int MAX_PORT = 65_535;
     private static final int MAX_WORDS = 512;
     private static final int MAX_WORDS_CHARS = 16 << 10;
-    private static final int MAX_RETRIES = 100_000;
-    private static final long MIN_HEALTH_MILLIS = 100;
-    private static final long MAX_HEALTH_MILLIS = 86_400_000;
 
     private ImageConf() {}
 
-    /** Whether versions before format level 26 do not know this key of a role. */
-    public static boolean isKey(String key) {
-        return KEYS.contains(key) || DependencyConf.KEYS.contains(key);
-    }
-
-    /** What the lock says of the role's image; empty for a role without one. */
-    static Optional<ImageLock.Entry> locked(SettingsReader role, RoleKind kind, ImageLock lock) {
-        if (!role.has(IMAGE)) {
-            refuse(role, KEYS, "is only for a role with an 'image'");
-            return Optional.empty();
-        }
-        refuse(role, List.of("class", WebConf.WAR, WebConf.SITE, "heartbeat"), "is not for a role with an 'image'; remove it");
-        if (kind != RoleKind.WEB && kind != RoleKind.WORKER && kind != RoleKind.JOB) {
-            throw role.wrong(IMAGE, "an image has kind = web, worker or job");
-        }
-        String reference = matching(role, IMAGE, REFERENCE, "a reference such as \"nginx:1.27\"");
-        if (!lock.images().containsKey(reference)) {
-            throw role.wrong(IMAGE, "'" + reference + "' was not resolved to a digest; put the service.conf into a folder, and"
+    /** One that the package's lock has. */
+    static String reference(RoleDraft role, String key) {
+        String reference = matching(role, key, REFERENCE, "a reference such as \"nginx:1.27\"");
+        if (!role.context().lock().images().containsKey(reference)) {
+            throw role.wrong(key, "'" + reference + "' was not resolved to a digest; put the service.conf into a folder, and"
                     + " deploy that with 'lazuli deploy' of this version");
         }
-        return Optional.of(lock.images().get(reference));
+        return reference;
     }
 
-    /** @param keys the object that {@code role} reads */
-    static ImageOptions options(
-            ConfigObject keys, SettingsReader role, RoleKind kind, ImageLock.Entry image, SettingsReader top) {
-        Map<String, String> files = MountedFiles.read(role);
-        return new ImageOptions(role.string(IMAGE), image.digest(), image.manifests(), port(role, kind, image), process(role),
-                health(keys, role), files, role.has(ANY_PORT) && role.bool(ANY_PORT), aliases(role), List.of(), List.of(),
-                MountedFiles.digestOf(files, top));
+    /** A key of images tells better what is missing than the lack of a class does, so those are checked first. */
+    static String withoutImage(RoleDraft role) {
+        RoleKeyTable.ROWS.stream().filter(key -> key.scopes().contains(KeyScope.IMAGES)).forEach(key -> key.checkScope(role));
+        return "";
     }
 
-    /** Empty if the key is missing. */
     static List<String> words(SettingsReader role, String key) {
-        if (!role.has(key)) {
-            return List.of();
-        }
         List<String> words = role.stringOrStrings(key);
         if (!role.isList(key) && words.getFirst().chars().anyMatch(Character::isWhitespace)) {
             throw role.wrong(key, "must be a list of words, as in [\"sh\", \"-c\", \"echo hello\"]");
@@ -119,73 +81,57 @@ public final class ImageConf {
         }
     }
 
-    private static int port(SettingsReader role, RoleKind kind, ImageLock.Entry image) {
-        if (kind != RoleKind.WEB) {
-            refuse(role, List.of(PORT), "is only for kind = web; other roles have 'ports' or 'any-port'");
-            return 0;
-        }
-        if (!role.has(PORT)) {
-            throw role.wrong(PORT, "is missing; name the port on which the image serves HTTP"
+    static int withoutPort(RoleDraft role) {
+        role.image().filter(image -> role.is(RoleKind.WEB)).ifPresent(image -> {
+            throw role.wrong("port", "is missing; name the port on which the image serves HTTP"
                     + (image.exposedPorts().isEmpty() ? "" : "; it exposes " + image.exposedPorts()));
-        }
-        return role.intIn(PORT, 1, MAX_PORT);
+        });
+        return 0;
     }
 
-    private static ImageProcess process(SettingsReader role) {
-        String signal = matching(role, STOP_SIGNAL, SIGNAL, "a signal such as SIGQUIT, or its number").toUpperCase(Locale.ROOT);
-        return new ImageProcess(role.has(ENTRYPOINT), words(role, ENTRYPOINT),
-                matching(role, DIRECTORY, ABSOLUTE, "an absolute path such as /app"),
-                matching(role, USER, USER_AND_GROUP, "USER or USER:GROUP, by name or number"),
-                signal.matches("[0-9]*|SIG.*") ? signal : "SIG" + signal);
+    static String directory(SettingsReader role, String key) {
+        return matching(role, key, ABSOLUTE, "an absolute path such as /app");
     }
 
-    private static ImageHealth health(ConfigObject keys, SettingsReader role) {
-        if (!role.has(HEALTH_CHECK)) {
-            return ImageHealth.OF_IMAGE;
-        }
-        ConfigValue value = keys.get(HEALTH_CHECK);
+    static String user(SettingsReader role, String key) {
+        return matching(role, key, USER_AND_GROUP, "USER or USER:GROUP, by name or number");
+    }
+
+    static String stopSignal(SettingsReader role, String key) {
+        String signal = matching(role, key, SIGNAL, "a signal such as SIGQUIT, or its number").toUpperCase(Locale.ROOT);
+        return signal.matches("[0-9]*|SIG.*") ? signal : "SIG" + signal;
+    }
+
+    static boolean healthCheckIsOff(RoleDraft role, String key) {
+        ConfigValue value = role.keys().get(key);
         String word = String.valueOf(value.unwrapped());
-        if (VolumeConf.OFF.contains(word) || VolumeConf.ON.contains(word)) {
-            return new ImageHealth(VolumeConf.OFF.contains(word), List.of(), 0, 0, 0, 0);
+        Set<String> known = RoleKeyTable.namesIn(key);
+        if (!VolumeConf.OFF.contains(word) && !VolumeConf.ON.contains(word)
+                && !(value instanceof ConfigObject block && known.containsAll(block.keySet()))) {
+            throw role.wrong(key, "must be off, or a block with some of " + String.join(", ", known));
         }
-        if (!(value instanceof ConfigObject block) || !HEALTH_KEYS.containsAll(block.keySet())) {
-            throw role.wrong(HEALTH_CHECK, "must be off, or a block with some of " + String.join(", ", HEALTH_KEYS));
-        }
-        SettingsReader check = role.under(HEALTH_CHECK);
-        return new ImageHealth(false, words(check, COMMAND), millis(check, "interval", MIN_HEALTH_MILLIS),
-                millis(check, "timeout", MIN_HEALTH_MILLIS), millis(check, "start-period", 0),
-                check.has("retries") ? check.intIn("retries", 0, MAX_RETRIES) : 0);
+        return VolumeConf.OFF.contains(word);
     }
 
-    private static long millis(SettingsReader check, String key, long minMillis) {
-        return check.has(key) ? check.millisIn(key, minMillis, MAX_HEALTH_MILLIS) : 0;
-    }
-
-    private static List<String> aliases(SettingsReader role) {
-        List<String> aliases = names(role, ALIASES).stream().map(name -> name.toLowerCase(Locale.ROOT)).distinct().toList();
+    static List<String> aliases(SettingsReader role, String key) {
+        List<String> aliases = names(role, key).stream().map(name -> name.toLowerCase(Locale.ROOT)).distinct().toList();
         if (aliases.size() > MAX_ALIASES || !aliases.stream().allMatch(ALIAS.asMatchPredicate())) {
-            throw role.wrong(ALIASES, "must be at most " + MAX_ALIASES + " host names such as db or my_cache, and not localhost");
+            throw role.wrong(key, "must be at most " + MAX_ALIASES + " host names such as db or my_cache, and not localhost");
         }
         return aliases;
     }
 
     /** A list, or a text with commas. Sorted. */
     static List<String> names(SettingsReader role, String key) {
-        return !role.has(key) ? List.of() : role.stringOrStrings(key).stream().flatMap(text -> Stream.of(text.split(",")))
+        return role.stringOrStrings(key).stream().flatMap(text -> Stream.of(text.split(",")))
                 .map(String::strip).distinct().sorted().toList();
     }
 
     private static String matching(SettingsReader role, String key, Pattern form, String expected) {
-        String value = role.has(key) ? role.stringOrEmpty(key) : "";
+        String value = role.stringOrEmpty(key);
         if (!value.isEmpty() && !form.matcher(value).matches()) {
             throw role.wrong(key, "must be " + expected);
         }
         return value;
-    }
-
-    private static void refuse(SettingsReader role, List<String> keys, String problem) {
-        keys.stream().filter(role::has).findFirst().ifPresent(key -> {
-            throw role.wrong(key, problem);
-        });
     }
 }

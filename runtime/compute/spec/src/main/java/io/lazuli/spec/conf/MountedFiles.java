@@ -35,8 +35,8 @@ public final class MountedFiles {
     private MountedFiles() {}
 
     /** The paths in the package, by their paths inside. */
-    static Map<String, String> read(SettingsReader role) {
-        Map<String, String> written = role.has(KEY) ? role.stringsByName(KEY) : Map.of();
+    static Map<String, String> read(SettingsReader role, String key) {
+        Map<String, String> written = role.stringsByName(key);
         if (written.size() > MAX_MOUNTS) {
             throw role.wrong(KEY, "can have at most " + MAX_MOUNTS + " entries, not " + written.size() + "; mount their folder");
         }
@@ -49,7 +49,10 @@ public final class MountedFiles {
         return files;
     }
 
-    static String digestOf(Map<String, String> files, SettingsReader top) {
+    /** It changes with the content of the role's mounted files, and is empty if there are none. */
+    static String digest(RoleDraft role) {
+        Map<String, String> files = role.has(KEY) ? read(role, KEY) : Map.of();
+        SettingsReader top = role.context().top();
         return files.values().stream().distinct().sorted().map(path -> DIGESTS + "." + ConfigUtil.quoteString(path))
                 .filter(top::has).map(top::string).collect(Collectors.joining(" "));
     }

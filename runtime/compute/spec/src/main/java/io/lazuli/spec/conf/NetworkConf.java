@@ -24,52 +24,50 @@ import java.util.stream.Stream;
 public final class NetworkConf {
 
     public static final String PORTS = "ports";
-    public static final String PUBLISH = "publish";
+    static final String PUBLISH = "publish";
     public static final String PRIVATE = "private";
     public static final String CLIENT_NETWORKS = "client-networks";
-    public static final String TLS = "tls";
-    public static final String PROXY_PROTOCOL = "proxy-protocol";
-    /** Versions before format level 24 know none of them. */
-    public static final List<String> KEYS = List.of(PORTS, PUBLISH, PRIVATE, CLIENT_NETWORKS);
+    private static final String TLS = "tls";
+    private static final String PROXY_PROTOCOL = "proxy-protocol";
     /** The {@link PublicPort#tlsHost} of {@code tls = on} in a manifest. A deployment has its first host in its place. */
     public static final String FIRST_HOST = "*";
 
     static final String PORT = "port";
     /** It begins with a letter, so that a command can take a name or a number. */
     static final Pattern PORT_NAME = Pattern.compile("[a-z]([a-z0-9-]{0,30}[a-z0-9])?");
-
-    private static final List<String> PUBLISH_KEYS = List.of(CLIENT_NETWORKS, PORT, PROXY_PROTOCOL, TLS);
-    private static final Set<String> ON = Set.of("on", "true", "yes");
-    private static final Set<String> OFF = Set.of("off", "false", "no");
+    /** A key that is set by hand. */
+    static final Pattern OF_PORT =
+            Pattern.compile("(?<entry>(ports|publish)\\." + PORT_NAME + ")(?<inner>\\.(?!port$)[a-z][a-z-]*)?");
+    static final String NO_KEY_OF_PORT =
+            "is no key of a port; write these as in web.ports.ssh=22, web.publish.ssh=2222 and web.publish.ssh.tls=on";
+    static final KeyType<Integer> PORT_NUMBER = KeyType.count(1, HostPort.MAX_PORT);
+    static final KeyType<Integer> PROXY_VERSION = KeyType.choice(List.of(0, 1, 2), "off", "v1", "v2");
 
     private NetworkConf() {}
 
-    /**
-     * @param keys the object that {@code role} reads
-     * @param http whether the gateway passes requests to the role
-     */
-    static NetworkOptions options(ConfigObject keys, SettingsReader role, RoleKind kind, boolean http) {
-        if (role.has(PRIVATE) && !http) {
-            throw role.wrong(PRIVATE, "is only for kind = web and for entities with 'http'; "
-                    + "the ports of other roles are private unless they are published");
-        }
-        if (role.has(CLIENT_NETWORKS) && !http) {
-            throw role.wrong(CLIENT_NETWORKS, "is only for kind = web and for entities with 'http'; "
-                    + "a public port has its own, as in publish { ssh { port = 2222, client-networks = [\"10.0.0.0/8\"] } }");
-        }
-        boolean isPrivate = role.has(PRIVATE) && role.bool(PRIVATE);
-        if (isPrivate && role.has(CLIENT_NETWORKS)) {
-            throw role.wrong(CLIENT_NETWORKS, "has no effect on a private role, which only its project reaches");
-        }
-        Map<String, Integer> ports = ports(block(keys, role, PORTS).keySet(), role, kind);
+    static List<PublicPort> published(RoleDraft role, String key) throws InvalidPackageException {
         List<PublicPort> published = new ArrayList<>();
-        block(keys, role, PUBLISH).forEach((name, value) -> {
-            if (!ports.containsKey(name)) {
-                throw role.wrong(PUBLISH, "the role has no port '" + name + "'; declare it with ports { " + name + " = NUMBER }");
+        for (Map.Entry<String, ConfigValue> port : block(role, key).entrySet()) {
+            String name = port.getKey();
+            if (!role.options().network().ports().containsKey(name)) {
+                throw role.wrong(key, "the role has no port '" + name + "'; declare it with ports { " + name + " = NUMBER }");
             }
-            publicPort(name, value, role.under(PUBLISH)).ifPresent(published::add);
-        });
-        return new NetworkOptions(ports, published, isPrivate, clientNetworks(role));
+            publicPort(role, name, port.getValue()).ifPresent(published::add);
+        }
+        return published;
+    }
+
+    /** What {@code diff} shows. */
+    static Map<String, String> values(String key, List<PublicPort> published) {
+        Map<String, String> values = new HashMap<>();
+        for (PublicPort port : published) {
+            String entry = key + "." + port.name();
+            values.putAll(Map.of(entry, String.valueOf(port.port()), entry + "." + TLS, port.tlsHost(),
+                    entry + "." + PROXY_PROTOCOL, port.proxyProtocol() == 0 ? "" : "v" + port.proxyProtocol(),
+                    entry + "." + CLIENT_NETWORKS, String.join(", ", port.clientNetworks())));
+        }
+        values.values().removeIf(String::isEmpty);
+        return values;
     }
 
     /** Refuses a number that two public ports of the package have. */
@@ -87,11 +85,8 @@ public final class NetworkConf {
     }
 
     /** The entries by the names of ports, in alphabetical order. */
-    private static Map<String, ConfigValue> block(ConfigObject keys, SettingsReader role, String key) {
-        if (!role.has(key)) {
-            return Map.of();
-        }
-        if (!(keys.get(key) instanceof ConfigObject block)) {
+    private static Map<String, ConfigValue> block(RoleDraft role, String key) {
+        if (!(role.keys().get(key) instanceof ConfigObject block)) {
             throw role.wrong(key, "must give each port a name, as in " + key + " { ssh = 2222 }");
         }
         if (block.size() > PackageLimits.MAX_PORTS_PER_ROLE) {
@@ -107,10 +102,8 @@ public final class NetworkConf {
         return sorted;
     }
 
-    private static Map<String, Integer> ports(Set<String> names, SettingsReader role, RoleKind kind) {
-        if (!names.isEmpty() && kind != RoleKind.WEB && kind != RoleKind.WORKER) {
-            throw role.wrong(PORTS, "is only for kind = web and kind = worker");
-        }
+    static Map<String, Integer> ports(RoleDraft role, String key) {
+        Set<String> names = block(role, key).keySet();
         if (!names.isEmpty() && role.has(WebConf.SITE)) {
             throw role.wrong(PORTS, "is not for a static site, which has no code that could listen");
         }
@@ -121,7 +114,7 @@ public final class NetworkConf {
         Map<String, Integer> ports = new HashMap<>();
         for (String name : names) {
             int number = block.intIn(name, 1, HostPort.MAX_PORT);
-            if (number == NetworkOptions.HTTP_PORT && kind == RoleKind.WEB) {
+            if (number == NetworkOptions.HTTP_PORT && role.is(RoleKind.WEB)) {
                 throw block.wrong(name, "cannot be " + number + ", where the private name of a web role serves its HTTP; "
                         + "that needs no entry, and the code listens on $PORT");
             }
@@ -134,38 +127,32 @@ public final class NetworkConf {
     }
 
     /** Empty for {@code off}, with which a deployment takes back what its package publishes. */
-    private static Optional<PublicPort> publicPort(String name, ConfigValue value, SettingsReader block) {
-        if (!(value instanceof ConfigObject keys)) {
-            return number(block, name).map(number -> new PublicPort(name, number, 0, "", List.of()));
+    private static Optional<PublicPort> publicPort(RoleDraft role, String name, ConfigValue value)
+            throws InvalidPackageException {
+        String entry = PUBLISH + "." + name;
+        if (!(value instanceof ConfigObject)) {
+            return number(role, entry).map(number -> new PublicPort(name, number, 0, "", List.of()));
         }
-        keys.keySet().stream().filter(key -> !PUBLISH_KEYS.contains(key)).sorted().findFirst().ifPresent(key -> {
-            throw block.wrong(name, "has the unknown key '" + key + "'; known are " + String.join(", ", PUBLISH_KEYS));
-        });
-        SettingsReader port = block.under(name);
+        role.refuseUnknownKeys(entry, (ConfigObject) value, PUBLISH + ".NAME");
+        SettingsReader port = role.under(entry);
         if (!port.has(PORT)) {
             throw port.wrong(PORT, "is missing; it is the number at which the edge machines offer the port");
         }
-        return number(port, PORT)
-                .map(number -> new PublicPort(name, number, proxyProtocol(port), tlsHost(port), clientNetworks(port)));
+        Optional<Integer> number = number(port, PORT);
+        return number.isEmpty() ? Optional.empty() : Optional.of(new PublicPort(name, number.get(),
+                port.has(PROXY_PROTOCOL) ? PROXY_VERSION.reader().read(role, entry + "." + PROXY_PROTOCOL) : 0, tlsHost(port),
+                port.has(CLIENT_NETWORKS) ? clientNetworks(port, CLIENT_NETWORKS) : List.of()));
     }
 
     private static Optional<Integer> number(SettingsReader reader, String key) {
-        return reader.has(key) && !reader.isList(key) && OFF.contains(reader.string(key))
+        return reader.has(key) && !reader.isList(key) && VolumeConf.OFF.contains(reader.string(key))
                 ? Optional.empty() : Optional.of(reader.intIn(key, 1, HostPort.MAX_PORT));
-    }
-
-    private static int proxyProtocol(SettingsReader port) {
-        return switch (port.has(PROXY_PROTOCOL) ? port.oneOf(PROXY_PROTOCOL, "off", "v1", "v2") : "off") {
-            case "v1" -> 1;
-            case "v2" -> 2;
-            default -> 0;
-        };
     }
 
     private static String tlsHost(SettingsReader port) {
         String text = port.has(TLS) ? port.string(TLS) : "off";
-        if (ON.contains(text) || OFF.contains(text)) {
-            return ON.contains(text) ? FIRST_HOST : "";
+        if (VolumeConf.ON.contains(text) || VolumeConf.OFF.contains(text)) {
+            return VolumeConf.ON.contains(text) ? FIRST_HOST : "";
         }
         String rule = "must be on, off or a host name of the deployment such as mail.example.org, not '" + text + "'";
         if (text.contains("/") || text.contains("*")) {
@@ -178,22 +165,19 @@ public final class NetworkConf {
         }
     }
 
-    private static List<String> clientNetworks(SettingsReader reader) {
-        if (!reader.has(CLIENT_NETWORKS)) {
-            return List.of();
-        }
+    static List<String> clientNetworks(SettingsReader reader, String key) {
         // A list that is set by hand comes as one text.
-        List<String> texts = reader.isList(CLIENT_NETWORKS) ? reader.strings(CLIENT_NETWORKS)
-                : Stream.of(reader.stringOrEmpty(CLIENT_NETWORKS).split("[\\[\\]\",\\s]+")).filter(text -> !text.isEmpty())
+        List<String> texts = reader.isList(key) ? reader.strings(key)
+                : Stream.of(reader.stringOrEmpty(key).split("[\\[\\]\",\\s]+")).filter(text -> !text.isEmpty())
                         .toList();
         if (texts.isEmpty()) {
-            throw reader.wrong(CLIENT_NETWORKS, "is empty, so it would let nobody in; without this key all clients may connect");
+            throw reader.wrong(key, "is empty, so it would let nobody in; without this key all clients may connect");
         }
         if (texts.size() > PackageLimits.MAX_CLIENT_NETWORKS) {
-            throw reader.wrong(CLIENT_NETWORKS,
+            throw reader.wrong(key,
                     "can have at most " + PackageLimits.MAX_CLIENT_NETWORKS + " entries, not " + texts.size());
         }
-        return texts.stream().map(text -> AddressRange.parse(text).orElseThrow(() -> reader.wrong(CLIENT_NETWORKS,
+        return texts.stream().map(text -> AddressRange.parse(text).orElseThrow(() -> reader.wrong(key,
                 "must list IP addresses or ranges such as 10.0.0.0/8, not '" + text + "'")).text()).distinct().toList();
     }
 }

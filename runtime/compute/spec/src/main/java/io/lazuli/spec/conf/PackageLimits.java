@@ -23,12 +23,6 @@ public final class PackageLimits {
     public static final long DEFAULT_STOP_TIMEOUT_MILLIS = 30_000;
     /** Of a program that {@code java} runs. */
     public static final int DEFAULT_JAVA_PROGRAM_MEMORY_MIB = 512;
-    /** Of {@code start-timeout} and {@code heartbeat}. */
-    public static final long MIN_TIMEOUT_MILLIS = 1_000;
-    public static final long MAX_START_TIMEOUT_MILLIS = 3_600_000;
-    public static final long MAX_HEARTBEAT_MILLIS = 86_400_000;
-    public static final int MAX_JOB_RETRIES = 100;
-    public static final long MAX_JOB_TIMEOUT_MILLIS = 30 * 86_400_000L;
     public static final int MAX_HEALTH_PATH_CHARS = 256;
     public static final int MAX_PORTS_PER_ROLE = 16;
     /** Of a role, and of each public port. */

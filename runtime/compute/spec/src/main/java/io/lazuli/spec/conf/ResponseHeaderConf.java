@@ -23,10 +23,9 @@ final class ResponseHeaderConf {
 
     private ResponseHeaderConf() {}
 
-    static Map<String, String> read(SettingsReader role) {
-        Map<String, String> written = role.has(KEY) ? role.stringsByName(KEY) : Map.of();
+    static Map<String, String> read(SettingsReader role, String key) {
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        written.forEach((name, text) -> {
+        role.stringsByName(key).forEach((name, text) -> {
             if (!name.matches(NAME)) {
                 throw role.wrong(KEY, "the name of a header has only letters, digits, - and _, as in X-Frame-Options = DENY");
             }

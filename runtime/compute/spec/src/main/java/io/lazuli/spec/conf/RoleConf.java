@@ -1,71 +1,109 @@
 package io.lazuli.spec.conf;
 
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.spec.role.Isolation;
 import io.lazuli.spec.role.RoleKind;
-import io.lazuli.spec.role.RoleOptions;
 import io.lazuli.spec.role.Route;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
+import java.util.Locale;
 
-/** Reads the keys of a role in {@code service.conf} that become its {@link RoleOptions}. */
+/** Reads the keys that say what a role runs, and where it is reached. */
 final class RoleConf {
+
+    /** Stored with each deployment of a static site. */
+    private static final String STATIC_SITE_CLASS = "io.lazuli.host.site.StaticSite";
 
     private RoleConf() {}
 
-    /** @param command empty if the role is a class */
-    static RoleOptions options(SettingsReader role, RoleKind kind, List<String> command) {
-        for (String key : List.of("health", "routes")) {
-            if (role.has(key) && kind != RoleKind.WEB) {
-                throw role.wrong(key, "is only for kind = web, because other roles take no requests");
-            }
-        }
-        if (role.has("heartbeat") && !command.isEmpty()) {
-            throw role.wrong("heartbeat", "is only for a class, because a program cannot give one; a web program has 'health'");
-        }
-        if (role.has("max-unavailable") && (kind.overlaps() || kind == RoleKind.JOB)) {
-            throw role.wrong(
-                    "max-unavailable",
-                    "is only for workers, actors, queue roles and workflows, because an update stops no others first");
-        }
-        return new RoleOptions(
-                command, role.has("health") ? healthPath(role) : "",
-                timeoutMillis(role, "start-timeout", PackageLimits.MAX_START_TIMEOUT_MILLIS),
-                timeoutMillis(role, "heartbeat", PackageLimits.MAX_HEARTBEAT_MILLIS),
-                role.has("routes") ? routes(role) : List.of(), false,
-                role.has("max-unavailable") ? role.intIn("max-unavailable", 1, PackageLimits.MAX_INSTANCES_PER_ROLE) : 0, 0,
-                JobConf.options(role, kind)).withWeb(WebConf.options(role, kind));
+    static boolean canBeProgram(RoleDraft role) {
+        return role.is(RoleKind.WEB, RoleKind.WORKER, RoleKind.JOB);
     }
 
-    private static long timeoutMillis(SettingsReader role, String key, long maxMillis) {
-        return role.has(key) ? role.millisIn(key, PackageLimits.MIN_TIMEOUT_MILLIS, maxMillis) : 0;
+    static List<String> command(RoleDraft role, String key) {
+        if (role.options().hasImage() || role.has(WebConf.WAR)) {
+            return role.options().hasImage() ? ImageConf.words(role, key) : defaultCommand(role);
+        }
+        if (role.has("class")) {
+            throw role.wrong(key, "a role is either a 'class' or a 'command'; remove one of them");
+        }
+        return ProgramCommand.read(role);
+    }
+
+    /** Empty for a class or an image. */
+    static List<String> defaultCommand(RoleDraft role) {
+        if (role.has(WebConf.WAR) && !role.options().hasImage()) {
+            return ProgramCommand.SERVLET_CONTAINER;
+        }
+        boolean namesCode = role.options().hasImage() || role.has("class") || role.has(WebConf.SITE);
+        return role.context().defaultCode().ownJar() && !namesCode && canBeProgram(role) ? ProgramCommand.OWN_JAR : List.of();
+    }
+
+    /** Empty for a program. */
+    static String roleClass(RoleDraft role, String key) throws InvalidPackageException {
+        if (role.options().isProgram() || role.has(WebConf.SITE)) {
+            return role.options().isProgram() ? "" : STATIC_SITE_CLASS;
+        }
+        return role.has(key) ? role.string(key) : role.context().defaultCode().onlyRoleClass().orElseThrow(() ->
+                ServiceConf.invalid("role '" + role.spec().name() + "' needs a 'class' or a 'command', because the package does"
+                        + " not name exactly one class in " + ServiceConf.SERVICES_PATH));
+    }
+
+    static Isolation isolation(RoleDraft role, String key) {
+        Isolation isolation = Isolation.valueOf(role.oneOf(key, "service", "node", "process").toUpperCase(Locale.ROOT));
+        boolean program = role.options().isProgram();
+        if (program != (isolation == Isolation.PROCESS)) {
+            throw role.wrong(key, program
+                    ? "a program always is a process of its own; remove this key"
+                    : "'process' is for a 'command'; a class has 'service' or 'node'");
+        }
+        if (role.is(RoleKind.JOB) && isolation == Isolation.NODE) {
+            throw role.wrong(key, "each run of a job is a process of its own; remove this key");
+        }
+        return isolation;
+    }
+
+    /** Whether it is a program that a JVM with the role's heap runs. */
+    static boolean runsJava(RoleDraft role) {
+        return ProgramCommand.isJava(role.options().command()) && !role.options().hasOwnImage();
+    }
+
+    static int defaultMemoryMib(RoleDraft role) {
+        return runsJava(role) ? PackageLimits.DEFAULT_JAVA_PROGRAM_MEMORY_MIB : PackageLimits.DEFAULT_MEMORY_MIB;
+    }
+
+    static int instances(RoleDraft role, String key) throws InvalidPackageException {
+        int instances = role.intIn(key, Integer.MIN_VALUE, Integer.MAX_VALUE);
+        PackageManifest.checkInstances(role.spec().name(), instances);
+        return instances;
     }
 
     /** In ASCII, fit for a request line. */
-    private static String healthPath(SettingsReader role) {
-        String path = role.string("health");
+    static String healthPath(SettingsReader role, String key) {
+        String path = role.string(key);
         String rule = "must be a path such as /health, of at most " + PackageLimits.MAX_HEALTH_PATH_CHARS + " characters";
         if (!path.startsWith("/") || path.startsWith("//") || path.contains("#")
                 || path.length() > PackageLimits.MAX_HEALTH_PATH_CHARS
                 || path.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
-            throw role.wrong("health", rule);
+            throw role.wrong(key, rule);
         }
         try {
             return new URI(path).toASCIIString();
         } catch (URISyntaxException e) {
-            throw role.wrong("health", rule + " (" + e.getReason() + ")");
+            throw role.wrong(key, rule + " (" + e.getReason() + ")");
         }
     }
 
-    private static List<Route> routes(SettingsReader role) {
-        List<String> routes = role.strings("routes");
+    static List<Route> routes(SettingsReader role, String key) {
+        List<String> routes = role.strings(key);
         if (routes.size() > Route.MAX_PER_ROLE) {
-            throw role.wrong("routes", "can have at most " + Route.MAX_PER_ROLE + " entries, not " + routes.size());
+            throw role.wrong(key, "can have at most " + Route.MAX_PER_ROLE + " entries, not " + routes.size());
         }
         try {
             return routes.stream().map(Route::parse).distinct().toList();
         } catch (IllegalArgumentException e) {
-            throw role.wrong("routes", e.getMessage());
+            throw role.wrong(key, e.getMessage());
         }
     }
 }

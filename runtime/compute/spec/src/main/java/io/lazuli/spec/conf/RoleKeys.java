@@ -16,11 +16,9 @@ import io.lazuli.spec.role.DatabaseRef;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The keys of a role in {@code service.conf} that can be set by hand, in the place of the package's values. Pure. */
 public final class RoleKeys {
@@ -28,30 +26,13 @@ public final class RoleKeys {
     /** In the place of a role, for a key at the top. */
     static final String ALL_ROLES = "*";
 
-    /** They were checked against the package's files when it was stored. */
-    private static final Set<String> OF_CODE = Set.of(
-            "kind", "class", "command", WebConf.WAR, WebConf.SITE, "isolation", "http", "state", "heartbeat",
-            "required-settings", ImageConf.IMAGE, MountedFiles.KEY);
-    private static final String IN_HEALTH_CHECK = ImageConf.HEALTH_CHECK + ".";
-    private static final Set<String> LISTS = Set.of(ImageConf.COMMAND, ImageConf.ENTRYPOINT, IN_HEALTH_CHECK + ImageConf.COMMAND,
-            ImageConf.ALIASES, DependencyConf.DEPENDS_ON, DependencyConf.STARTS_AFTER);
-    private static final Map<String, String> WITH_OWN_FLAG =
-            Map.of("instances", "--count", "memory", "--memory", "routes", "--route", "settings", "--set");
-
-    private static final Set<String> BY_PORT_NAME = Set.of(NetworkConf.PORTS, NetworkConf.PUBLISH);
     private static final Pattern OF_HEALTH_CHECK = Pattern.compile("(?<entry>health-check)(?<inner>\\..*)?");
-    private static final Pattern OF_PORT =
-            Pattern.compile("(?<entry>(ports|publish)\\." + NetworkConf.PORT_NAME + ")(?<inner>\\.(?!port$)[a-z][a-z-]*)?");
 
     /** In alphabetical order. */
-    public static final List<String> SETTABLE = Stream
-            .concat(ServiceConf.ROLE_KEYS.stream(), ImageConf.HEALTH_KEYS.stream().map(IN_HEALTH_CHECK::concat))
-            .filter(key -> !OF_CODE.contains(key) && !WITH_OWN_FLAG.containsKey(key))
-            .flatMap(key -> SizingConf.BLOCKS.containsKey(key)
-                    ? SizingConf.BLOCKS.get(key).stream().map(inner -> key + "." + inner) : Stream.of(key))
-            .map(key -> BY_PORT_NAME.contains(key) || key.equals(VolumeConf.VOLUMES) || key.equals(GatewayConf.RESPONSE_HEADERS)
-                    ? key + ".NAME" : key)
-            .sorted().toList();
+    public static final List<String> SETTABLE = RoleKeyTable.ROWS.stream()
+            .filter(key -> RoleKeyTable.named(key.name()).equals(Optional.of(key)) && key.option().equals(RoleKey.KEY_OPTION))
+            .filter(key -> !key.isBlock() && !key.name().contains(".NAME."))
+            .map(key -> key.entries().isPresent() ? key.name() + ".NAME" : key.name()).sorted().toList();
 
     private RoleKeys() {}
 
@@ -69,8 +50,8 @@ public final class RoleKeys {
                     // No service.conf can have it, so DatabaseConf takes it from the keys.
                     continue;
                 }
-                if (!key.getKey().equals(ImageConf.COMMAND)
-                        || !root.toConfig().hasPath(ConfigUtil.joinPath("roles", role.getKey(), ImageConf.IMAGE))) {
+                if (!key.getKey().equals("command")
+                        || !root.toConfig().hasPath(ConfigUtil.joinPath("roles", role.getKey(), "image"))) {
                     checkName(key.getKey());
                 }
                 if (isIdle(result, role.getKey(), key.getKey(), role.getValue())) {
@@ -101,7 +82,8 @@ public final class RoleKeys {
     }
 
     private static ConfigValue value(String key, String text) throws InvalidPackageException {
-        if (!LISTS.contains(key) || !(text.isBlank() || text.strip().startsWith("["))) {
+        if (RoleKeyTable.named(key).filter(row -> row.has(RoleKey.Trait.LIST_BY_HAND)).isEmpty()
+                || !(text.isBlank() || text.strip().startsWith("["))) {
             return ConfigValueFactory.fromAnyRef(text, "--key");
         }
         try {
@@ -134,7 +116,7 @@ public final class RoleKeys {
             return ResponseHeaderConf.without(all, rolePrefix + GatewayConf.RESPONSE_HEADERS, header.group(1))
                     .withValue(rolePrefix + key, value);
         }
-        Matcher port = OF_PORT.matcher(key);
+        Matcher port = NetworkConf.OF_PORT.matcher(key);
         if (!key.startsWith(NetworkConf.PUBLISH) || !port.matches()) {
             return all.withValue(rolePrefix + key, value);
         }
@@ -146,24 +128,22 @@ public final class RoleKeys {
     }
 
     private static void checkName(String key) throws InvalidPackageException {
-        if (SETTABLE.contains(key) || OF_PORT.matcher(key).matches() || VolumeConf.OF_VOLUME.matcher(key).matches()
-                || ResponseHeaderConf.OF_HEADER.matcher(key).matches()) {
+        Optional<RoleKey<?>> row = RoleKeyTable.named(key);
+        Optional<RoleKey.Entries> entries = RoleKeyTable.matching(key.split("\\.", 2)[0]).flatMap(RoleKey::entries);
+        if (SETTABLE.contains(key) || entries.filter(named -> named.form().matcher(key).matches()).isPresent()) {
             return;
         }
+        String option = row.map(RoleKey::option).orElse(RoleKey.KEY_OPTION);
         String problem;
         if (key.equals(DatabaseConf.KEY) || key.equals("database")) {
             problem = "is no key of one role; write --key databases=NAME, which applies to all roles";
-        } else if (OF_CODE.contains(key)) {
+        } else if (option.isEmpty()) {
             problem = "belongs to the code of a role, so only its service.conf can set it";
-        } else if (WITH_OWN_FLAG.containsKey(key)) {
-            problem = "has an option of its own: " + WITH_OWN_FLAG.get(key);
-        } else if (BY_PORT_NAME.contains(key.split("\\.", 2)[0])) {
-            problem = "is no key of a port; write these as in web.ports.ssh=22, web.publish.ssh=2222 and web.publish.ssh.tls=on";
-        } else if (key.split("\\.", 2)[0].equals(VolumeConf.VOLUMES)) {
-            problem = "is no key of a volume; write --volume [ROLE.]NAME[=PATH][,size=SIZE], or web.volumes.data.size=20G";
-        } else if (key.startsWith(GatewayConf.RESPONSE_HEADERS)) {
-            problem = "names no header; write it as in web.response-headers.X-Frame-Options=DENY";
-        } else if (SizingConf.BLOCKS.containsKey(key)) {
+        } else if (!option.equals(RoleKey.KEY_OPTION)) {
+            problem = "has an option of its own: " + option;
+        } else if (entries.isPresent()) {
+            problem = entries.get().problem();
+        } else if (row.isPresent()) {
             problem = "is a block of keys; these can be set: "
                     + String.join(", ", SETTABLE.stream().filter(inner -> inner.startsWith(key + ".")).toList());
         } else {

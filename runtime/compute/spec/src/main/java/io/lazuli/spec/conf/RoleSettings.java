@@ -1,7 +1,12 @@
 package io.lazuli.spec.conf;
 
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigValue;
 import io.lazuli.spec.conf.InvalidPackageException.Code;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** The rules for a role's settings, wherever they come from. */
@@ -12,6 +17,30 @@ final class RoleSettings {
     private static final Pattern NAME_IN_IMAGE = Pattern.compile("[!-~&&[^=]]{1," + PackageLimits.MAX_SETTING_NAME_CHARS + "}");
 
     private RoleSettings() {}
+
+    static Map<String, String> read(RoleDraft role, String key) throws InvalidPackageException {
+        String name = role.spec().name();
+        if (!(role.keys().get(key) instanceof ConfigObject object)) {
+            throw ServiceConf.invalid("'settings' of role '" + name + "' must be an object");
+        }
+        Map<String, String> settings = new TreeMap<>();
+        for (Map.Entry<String, ConfigValue> setting : object.entrySet()) {
+            switch (setting.getValue().valueType()) {
+                case STRING, NUMBER, BOOLEAN -> settings.put(setting.getKey(), ServiceConf.scalar(object, setting.getKey()));
+                case OBJECT, LIST, NULL -> throw new InvalidPackageException(Code.INVALID_SETTING, "setting '" + setting.getKey()
+                        + "' of role '" + name + "' must be a string, a number or true or false; a name with dots needs quotes");
+            }
+        }
+        check(name, settings, role.options().hasImage());
+        return settings;
+    }
+
+    static List<String> required(RoleDraft role, String key) throws InvalidPackageException {
+        for (String setting : new HashSet<>(role.strings(key))) {
+            checkName(role.spec().name(), setting, role.options().hasImage());
+        }
+        return role.strings(key);
+    }
 
     static void check(String role, Map<String, String> settings, boolean image) throws InvalidPackageException {
         if (settings.size() > PackageLimits.MAX_SETTINGS_PER_ROLE) {

@@ -1,8 +1,6 @@
 package io.lazuli.spec.conf;
 
-import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
@@ -15,16 +13,15 @@ import io.lazuli.packing.ServiceConfText;
 import io.lazuli.packing.image.ImageLock;
 import io.lazuli.role.Role;
 import io.lazuli.spec.conf.InvalidPackageException.Code;
-import io.lazuli.spec.role.ImageOptions;
 import io.lazuli.spec.role.Isolation;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleManifest;
 import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.role.RoleSpec;
 import io.lazuli.spec.role.WebOptions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -46,24 +43,11 @@ public final class ServiceConf {
     static final String BUILD = "build";
     static final String NAME_REGEX = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
 
-    /** Stored with each deployment of a static site. */
-    private static final String STATIC_SITE_CLASS = "io.lazuli.host.site.StaticSite";
     private static final Pattern ROLE_NAME = Pattern.compile(NAME_REGEX);
-    public static final Set<String> ROLE_KEYS = Stream.of(
-            WebConf.KEYS, IdentityConf.KEYS, NetworkConf.KEYS, VolumeConf.KEYS, ImageConf.KEYS, DependencyConf.KEYS,
-            GatewayConf.KEYS, List.of(
-            "class", "kind", "instances", "isolation", "memory", "stop-timeout", "settings", "required-settings",
-            "command", "health", "start-timeout", "heartbeat", "routes", "max-unavailable",
-            "schedule", "time-zone", "retries", "overlap", "timeout",
-            "queue", "concurrency", "max-attempts", "encoding", "retry-delay", "visibility-timeout", QueueConf.BLOBS,
-            "http", "state", "idle-timeout", "max-live", "writes", WorkflowConf.HOLD_ON_EXCEPTION,
-            SizingConf.SCALE, SizingConf.RESOURCES, SizingConf.REBALANCE))
-            .flatMap(List::stream).collect(Collectors.toUnmodifiableSet());
-    private static final Config DEFAULTS = ConfigFactory.parseMap(Map.of(
-            "instances", 1, "stop-timeout", PackageLimits.DEFAULT_STOP_TIMEOUT_MILLIS + " ms", "required-settings", List.of()));
+    private static final Set<String> TOP_KEYS = RoleKeyTable.ROWS.stream()
+            .filter(key -> key.isAtTop() && !key.has(RoleKey.Trait.DERIVED)).map(RoleKey::name).collect(Collectors.toSet());
     /** The library quotes whole values in its messages. */
     private static final int MAX_MESSAGE_CHARS = 2_000;
-    private static final long MIB = 1L << 20;
 
     private ServiceConf() {}
 
@@ -84,7 +68,7 @@ public final class ServiceConf {
         private ConfigValue appliedTo(ConfigValue role) {
             return ownWar && role instanceof ConfigObject keys && keys.containsKey("kind")
                     && "web".equalsIgnoreCase(String.valueOf(keys.get("kind").unwrapped()))
-                    && Stream.of("class", "command", ImageConf.IMAGE, WebConf.WAR, WebConf.SITE).noneMatch(keys::containsKey)
+                    && Stream.of("class", "command", "image", WebConf.WAR, WebConf.SITE).noneMatch(keys::containsKey)
                     ? keys.withValue(WebConf.WAR, ConfigValueFactory.fromAnyRef(WebOptions.WHOLE_PACKAGE)) : role;
         }
     }
@@ -137,8 +121,7 @@ public final class ServiceConf {
 
     private static PackageManifest manifest(ConfigObject root, DefaultCode defaultCode, Map<String, String> bindings)
             throws InvalidPackageException {
-        refuseUnknownKeys(root.withoutKey(ImageLock.KEY).withoutKey(MountedFiles.DIGESTS),
-                Set.of("name", "roles", BUILD, JobConf.BEFORE_UPDATE, DatabaseConf.KEY), "at its top");
+        refuseUnknownKeys(root.withoutKey(ImageLock.KEY).withoutKey(MountedFiles.DIGESTS), TOP_KEYS, "at its top");
         if (root.containsKey(BUILD) && root.get(BUILD).valueType() != ConfigValueType.STRING) {
             throw invalid("'build' must be one line for a shell, as in build = \"make\"");
         }
@@ -157,9 +140,10 @@ public final class ServiceConf {
         }
         SettingsReader top = new SettingsReader(root.toConfig());
         ImageLock lock = lock(root);
+        RoleDraft.Context context = new RoleDraft.Context(top, lock, defaultCode);
         List<RoleManifest> manifests = new ArrayList<>();
         for (Map.Entry<String, ConfigValue> entry : new TreeMap<>(byName).entrySet()) {
-            manifests.add(role(entry.getKey(), defaultCode.appliedTo(entry.getValue()), defaultCode, lock, top));
+            manifests.add(role(entry.getKey(), defaultCode.appliedTo(entry.getValue()), context));
         }
         ImageConf.checkAliases(top, manifests);
         NetworkConf.checkPublicPorts(top, manifests);
@@ -195,8 +179,7 @@ public final class ServiceConf {
         return role.withOptions(role.options().withOwnHeap());
     }
 
-    private static RoleManifest role(String name, ConfigValue value, DefaultCode defaultCode, ImageLock lock, SettingsReader top)
-            throws InvalidPackageException {
+    private static RoleManifest role(String name, ConfigValue value, RoleDraft.Context context) throws InvalidPackageException {
         if (!ROLE_NAME.matcher(name).matches()) {
             throw invalid("the name of a role must have 1 to 63 characters: a-z, 0-9 and hyphens, none at its start or end, not '" + name + "'");
         }
@@ -212,128 +195,34 @@ public final class ServiceConf {
         if (object.containsKey(BUILD)) {
             throw invalid("'build' belongs at the top, beside 'roles', and builds the whole folder");
         }
-        refuseUnknownKeys(object, ROLE_KEYS, "in role '" + name + "'");
-        for (String block : new TreeSet<>(SizingConf.BLOCKS.keySet())) {
-            if (object.get(block) instanceof ConfigObject keys) {
-                refuseUnknownKeys(keys, SizingConf.BLOCKS.get(block), "in '" + block + "' of role '" + name + "'");
-            } else if (object.containsKey(block)) {
-                throw invalid("'" + block + "' of role '" + name + "' must be an object with some of "
-                        + String.join(", ", new TreeSet<>(SizingConf.BLOCKS.get(block))));
+        refuseUnknownKeys(object, RoleKeyTable.namesIn(""), "in role '" + name + "'");
+        for (String block : new TreeSet<>(object.keySet())) {
+            if (RoleKeyTable.named(block).orElseThrow().isBlock()) {
+                checkBlock(object.get(block), RoleKeyTable.namesIn(block), "'" + block + "' of role '" + name + "'");
             }
         }
-        SettingsReader reader = new SettingsReader(object.toConfig().withFallback(DEFAULTS).atPath("roles." + name))
-                .under("roles." + name);
-        RoleKind kind = RoleKind.valueOf(
-                reader.oneOf("kind", "worker", "actor", "web", "job", "queue", "entity", "workflow").toUpperCase(Locale.ROOT));
-        Optional<ImageLock.Entry> image = ImageConf.locked(reader, kind, lock);
-        List<String> command =
-                image.isPresent() ? ImageConf.words(reader, ImageConf.COMMAND) : command(reader, kind, defaultCode);
-        boolean program = image.isPresent() || !command.isEmpty();
-        boolean java = ProgramCommand.isJava(command)
-                && (image.isEmpty() || reader.string(ImageConf.IMAGE).startsWith(ImageOptions.BUILT_IN));
-        String roleClass = program ? "" : roleClass(name, reader, defaultCode);
-        if (kind == RoleKind.JOB && object.containsKey("instances")) {
-            throw reader.wrong("instances", "a job has runs and no instances; remove this key");
+        RoleDraft role = new RoleDraft(name, object, context);
+        for (RoleKey<?> key : RoleKeyTable.ROWS) {
+            key.readInto(role);
         }
-        long instances = kind == RoleKind.JOB ? 0 : reader.longIn("instances", Integer.MIN_VALUE, Integer.MAX_VALUE);
-        PackageManifest.checkInstances(name, instances);
-        long stopTimeoutMillis = reader.millisIn("stop-timeout", 0, PackageLimits.MAX_STOP_TIMEOUT_MILLIS);
-        Map<String, String> settings = settings(name, object.get("settings"));
-        RoleSettings.check(name, settings, image.isPresent());
-        Set<String> required = new HashSet<>(reader.strings("required-settings"));
-        for (String setting : required) {
-            RoleSettings.checkName(name, setting, image.isPresent());
-        }
-        Isolation isolation = isolation(reader, program);
-        int memoryMib = memoryMib(reader, java);
-        RoleOptions options = EntityConf
-                .added(RoleConf.options(reader, kind, command).withQueue(QueueConf.options(reader, kind, name)), reader, kind, name)
-                .withMaxSteps(WorkflowConf.maxSteps(reader, kind))
-                .withHoldOnException(WorkflowConf.holdsOnException(reader, kind));
-        options = options.withNetwork(NetworkConf.options(object, reader, kind, options.servesHttp(kind)));
-        options = SizingConf.added(GatewayConf.added(options, reader, kind, program), reader, kind)
-                .withIdentity(IdentityConf.options(reader, options.servesHttp(kind), isolation));
-        options = options.withImage(DependencyConf.added(
-                image.map(locked -> ImageConf.options(object, reader, kind, locked, top)).orElse(ImageOptions.NONE), reader));
-        options = options.withVolumes(
-                VolumeConf.options(object, reader, kind, options, image.map(ImageLock.Entry::volumes).orElse(List.of())));
-        if (isolation == Isolation.SERVICE || java) {
-            memoryMib = HeapConf.fitted(reader, memoryMib, options.sizing().resources().memoryMib());
-        }
-        if (isolation == Isolation.NODE && options.sizing().scale().cpuPercent() > 0) {
-            throw reader.wrong(SizingConf.SCALE, "cannot follow the CPU with isolation = node, where that is not measured");
-        }
-        return new RoleManifest(
-                name, kind, roleClass, (int) instances, isolation, memoryMib, stopTimeoutMillis, settings, required, options);
+        SizingConf.check(role);
+        RoleSpec spec = role.spec();
+        boolean hasHeap = spec.isolation() == Isolation.SERVICE || RoleConf.runsJava(role);
+        int memoryMib = HeapConf.fitted(role, spec.memoryMib(), hasHeap ? spec.options().sizing().resources().memoryMib() : 0);
+        return new RoleManifest(name, spec.kind(), spec.roleClass(), spec.instances(), spec.isolation(), memoryMib,
+                spec.stopTimeoutMillis(), spec.settings(),
+                Set.copyOf(role.has("required-settings") ? role.strings("required-settings") : List.of()),
+                IdentityConf.withoutIdleSignIn(spec.options()));
     }
 
-    /** Empty if the role is a class. */
-    private static List<String> command(SettingsReader reader, RoleKind kind, DefaultCode defaultCode) {
-        boolean needsClass = Set.of(RoleKind.ACTOR, RoleKind.QUEUE, RoleKind.ENTITY, RoleKind.WORKFLOW).contains(kind);
-        if (reader.has(WebConf.WAR)) {
-            return ProgramCommand.SERVLET_CONTAINER;
+    private static void checkBlock(ConfigValue block, Set<String> known, String subject) throws InvalidPackageException {
+        if (!(block instanceof ConfigObject keys)) {
+            throw invalid(subject + " must be an object with some of " + String.join(", ", known));
         }
-        if (!reader.has("command")) {
-            return defaultCode.ownJar() && !reader.has("class") && !reader.has(WebConf.SITE) && !needsClass
-                    ? ProgramCommand.OWN_JAR : List.of();
-        }
-        if (reader.has("class")) {
-            throw reader.wrong("command", "a role is either a 'class' or a 'command'; remove one of them");
-        }
-        if (needsClass) {
-            throw reader.wrong("command", "a program has kind = web, worker or job; an actor needs a 'class', as does a queue role, an entity or a workflow");
-        }
-        return ProgramCommand.read(reader);
+        refuseUnknownKeys(keys, known, "in " + subject);
     }
 
-    private static String roleClass(String name, SettingsReader reader, DefaultCode defaultCode) throws InvalidPackageException {
-        if (reader.has(WebConf.SITE)) {
-            return STATIC_SITE_CLASS;
-        }
-        return reader.has("class") ? reader.string("class") : defaultCode.onlyRoleClass().orElseThrow(() -> invalid(
-                "role '" + name + "' needs a 'class' or a 'command', because the package does not name exactly one class in "
-                        + SERVICES_PATH));
-    }
-
-    private static Isolation isolation(SettingsReader reader, boolean program) {
-        if (!reader.has("isolation")) {
-            return program ? Isolation.PROCESS : Isolation.SERVICE;
-        }
-        Isolation isolation = Isolation.valueOf(reader.oneOf("isolation", "service", "node", "process").toUpperCase(Locale.ROOT));
-        if (program != (isolation == Isolation.PROCESS)) {
-            throw reader.wrong("isolation", program
-                    ? "a program always is a process of its own; remove this key"
-                    : "'process' is for a 'command'; a class has 'service' or 'node'");
-        }
-        return isolation;
-    }
-
-    private static int memoryMib(SettingsReader reader, boolean java) {
-        if (!reader.has("memory")) {
-            return java ? PackageLimits.DEFAULT_JAVA_PROGRAM_MEMORY_MIB : PackageLimits.DEFAULT_MEMORY_MIB;
-        }
-        return (int) (reader.bytesIn("memory", PackageLimits.MIN_MEMORY_MIB * MIB, PackageLimits.MAX_MEMORY_MIB * MIB) / MIB);
-    }
-
-    private static Map<String, String> settings(String role, ConfigValue value) throws InvalidPackageException {
-        Map<String, String> settings = new TreeMap<>();
-        if (value == null) {
-            return settings;
-        }
-        if (!(value instanceof ConfigObject object)) {
-            throw invalid("'settings' of role '" + role + "' must be an object");
-        }
-        for (Map.Entry<String, ConfigValue> setting : object.entrySet()) {
-            switch (setting.getValue().valueType()) {
-                case STRING, NUMBER, BOOLEAN -> settings.put(setting.getKey(), scalar(object, setting.getKey()));
-                case OBJECT, LIST, NULL -> throw new InvalidPackageException(Code.INVALID_SETTING, "setting '" + setting.getKey()
-                        + "' of role '" + role + "' must be a string, a number or true or false; a name with dots needs quotes");
-            }
-        }
-        return settings;
-    }
-
-    private static String scalar(ConfigObject object, String key) {
+    static String scalar(ConfigObject object, String key) {
         return object.toConfig().getString(ConfigUtil.quoteString(key));
     }
 
@@ -345,7 +234,7 @@ public final class ServiceConf {
         }
     }
 
-    private static InvalidPackageException invalid(String message) {
+    static InvalidPackageException invalid(String message) {
         return new InvalidPackageException(Code.INVALID_SERVICE_CONF, message.startsWith(PATH) ? message : PATH + ": " + message);
     }
 

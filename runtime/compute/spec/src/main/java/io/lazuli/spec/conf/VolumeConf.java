@@ -4,16 +4,19 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.packing.ApplicationLayer;
+import io.lazuli.packing.image.ImageLock;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleManifest;
 import io.lazuli.spec.role.RoleOptions;
 import io.lazuli.spec.role.VolumeMount;
 import io.lazuli.spec.role.VolumeOptions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -22,12 +25,9 @@ public final class VolumeConf {
 
     public static final String VOLUMES = "volumes";
     public static final String VOLUMES_OF = "volumes-of";
-    public static final String UPDATE = "update";
-    public static final String STOP_FIRST = "stop-first";
+    static final String UPDATE = "update";
     public static final String PATH = "path";
     public static final String SIZE = "size";
-    /** Versions before format level 25 know none of them. */
-    public static final List<String> KEYS = List.of(VOLUMES, VOLUMES_OF, UPDATE);
     /** A key that is set by hand. Without an inner key its value is on or off. */
     public static final Pattern OF_VOLUME = Pattern.compile(
             "(?<entry>volumes\\.(?<name>" + ServiceConf.NAME_REGEX + "))(\\.(?<inner>path|size))?");
@@ -35,32 +35,58 @@ public final class VolumeConf {
 
     static final Set<String> ON = Set.of("on", "true", "yes");
 
+    static final KeyType<Long> SIZE_BYTES = KeyType.bytes(PackageLimits.MIN_VOLUME_BYTES, PackageLimits.MAX_VOLUME_BYTES);
+    private static final List<String> UNITS = List.of("", "K", "M", "G", "T");
+    private static final int BITS_PER_UNIT = 10;
     private static final String EXAMPLE = "volumes { data { path = \"data\", size = 10G } }";
 
     private VolumeConf() {}
 
-    /**
-     * @param keys the object that {@code role} reads
-     * @param declared the paths that the role's image has as {@code VOLUME}
-     */
-    static VolumeOptions options(
-            ConfigObject keys, SettingsReader role, RoleKind kind, RoleOptions options, List<String> declared) {
-        List<VolumeMount> mounts = role.has(VOLUMES) ? mounts(keys.get(VOLUMES), role, options, declared) : List.of();
-        if (options.hasImage() && kind != RoleKind.JOB) {
-            mounts = ImageVolumes.added(mounts, keys.get(VOLUMES) instanceof ConfigObject block ? block.keySet() : Set.of(),
-                    declared, options.image().files().keySet());
-        } else if (!mounts.isEmpty()) {
-            obstacle(kind, options).ifPresent(problem -> {
-                throw role.wrong(VOLUMES, problem);
-            });
+    /** The keys that give a role this volume. */
+    public static Map<String, String> keysOf(VolumeMount mount) {
+        return Map.of(switchKey(mount.name()), "on", pathKey(mount.name()), mount.path(),
+                sizeKey(mount.name()), exactSize(mount.sizeBytes()));
+    }
+
+    public static String sizeKey(String volume) {
+        return switchKey(volume) + "." + SIZE;
+    }
+
+    public static String pathKey(String volume) {
+        return switchKey(volume) + "." + PATH;
+    }
+
+    /** Its value is on or off. */
+    public static String switchKey(String volume) {
+        return VOLUMES + "." + volume;
+    }
+
+    /** As a key takes it, in the largest unit that needs no fraction. */
+    public static String exactSize(long bytes) {
+        int unit = Math.min(UNITS.size() - 1, Long.numberOfTrailingZeros(bytes) / BITS_PER_UNIT);
+        return (bytes >> (unit * BITS_PER_UNIT)) + UNITS.get(unit);
+    }
+
+    /** What {@code diff} shows. */
+    static Map<String, String> values(String key, List<VolumeMount> mounts) {
+        Map<String, String> values = new HashMap<>();
+        mounts.forEach(mount -> values.putAll(keysOf(mount)));
+        return values;
+    }
+
+    /** Adds those that the role's image has as {@code VOLUME} to the volumes that it names. */
+    static List<VolumeMount> withDeclared(RoleDraft role, List<VolumeMount> named) {
+        if (role.options().hasImage() && !role.is(RoleKind.JOB)) {
+            return ImageVolumes.added(named, role.entries(VOLUMES), declared(role), role.options().image().files().keySet());
         }
-        if (role.has(VOLUMES_OF) && kind != RoleKind.JOB) {
-            throw role.wrong(VOLUMES_OF, "is only for kind = job, because instances share no volume; give it its own 'volumes'");
-        }
-        if (role.has(UPDATE) && kind == RoleKind.JOB) {
-            throw role.wrong(UPDATE, "a job has no instances that an update could stop; remove this key");
-        }
-        return new VolumeOptions(mounts, role.has(UPDATE) && role.oneOf(UPDATE, STOP_FIRST, "default").equals(STOP_FIRST), "", 0);
+        obstacle(role.spec().kind(), role.options()).filter(problem -> !named.isEmpty()).ifPresent(problem -> {
+            throw role.wrong(VOLUMES, problem);
+        });
+        return named;
+    }
+
+    private static List<String> declared(RoleDraft role) {
+        return role.image().map(ImageLock.Entry::volumes).orElse(List.of());
     }
 
     /** Says why such a role cannot have volumes, and what to do. */
@@ -127,12 +153,15 @@ public final class VolumeConf {
         return roles.stream().map(RoleManifest::name).collect(Collectors.joining(", "));
     }
 
-    private static List<VolumeMount> mounts(ConfigValue value, SettingsReader role, RoleOptions options, List<String> declared) {
-        if (!(value instanceof ConfigObject block)) {
+    static List<VolumeMount> mounts(RoleDraft role, String key) throws InvalidPackageException {
+        RoleOptions options = role.options();
+        if (!(role.keys().get(key) instanceof ConfigObject block)) {
             throw role.wrong(VOLUMES, "must give each volume a name, as in " + EXAMPLE);
         }
         List<VolumeMount> mounts = new ArrayList<>();
-        new TreeMap<>(block).forEach((name, keys) -> mount(name, keys, role, options, declared).ifPresent(mounts::add));
+        for (String name : new TreeSet<>(block.keySet())) {
+            mount(role, name, block.get(name)).ifPresent(mounts::add);
+        }
         if (mounts.size() > PackageLimits.MAX_VOLUMES_PER_ROLE) {
             throw role.wrong(VOLUMES, "can have at most " + PackageLimits.MAX_VOLUMES_PER_ROLE + " entries, not " + mounts.size()
                     + "; use one volume for a directory that has several of them");
@@ -146,7 +175,7 @@ public final class VolumeConf {
                         + other.path() + " overlap; keep only one of them");
             });
         }
-        return mounts;
+        return withDeclared(role, mounts);
     }
 
     /** Whether they have the same path, or one lies in the other. Those of an image may lie in each other. */
@@ -156,29 +185,25 @@ public final class VolumeConf {
     }
 
     /** Empty for {@code off}, with which a deployment takes back a volume of its package. */
-    private static Optional<VolumeMount> mount(
-            String name, ConfigValue value, SettingsReader role, RoleOptions options, List<String> declared) {
+    private static Optional<VolumeMount> mount(RoleDraft role, String name, ConfigValue value) throws InvalidPackageException {
         if (!name.matches(ServiceConf.NAME_REGEX)) {
             throw role.wrong(VOLUMES, "the name of a volume must have 1 to 63 characters: a-z, 0-9 and inner hyphens, not '"
                     + name + "'; its directory goes into 'path', as in " + EXAMPLE);
         }
         SettingsReader block = role.under(VOLUMES);
         if (value instanceof ConfigObject keys) {
-            keys.keySet().stream().filter(key -> !key.equals(PATH) && !key.equals(SIZE)).sorted().findFirst().ifPresent(key -> {
-                throw block.wrong(name, "has the unknown key '" + key + "'; known are path, size");
-            });
+            role.refuseUnknownKeys(switchKey(name), keys, switchKey("NAME"));
         } else if (OFF.contains(String.valueOf(value.unwrapped()))) {
             return Optional.empty();
         } else if (!ON.contains(String.valueOf(value.unwrapped()))) {
             throw block.wrong(name, "must be on, off or a block with 'path' and 'size', as in " + EXAMPLE);
         }
         SettingsReader volume = block.under(name);
-        long sizeBytes = volume.has(SIZE) ? volume.bytesIn(SIZE, PackageLimits.MIN_VOLUME_BYTES, PackageLimits.MAX_VOLUME_BYTES)
-                : PackageLimits.DEFAULT_VOLUME_BYTES;
-        String path = options.hasOwnImage() ? ImageVolumes.path(volume, name, declared)
+        long sizeBytes = volume.has(SIZE) ? SIZE_BYTES.reader().read(role, sizeKey(name)) : PackageLimits.DEFAULT_VOLUME_BYTES;
+        String path = role.options().hasOwnImage() ? ImageVolumes.path(volume, name, declared(role))
                 : volume.has(PATH) ? VolumePaths.read(volume, PATH) : name;
         VolumeMount mount = new VolumeMount(name, path, sizeBytes);
-        return Optional.of(options.image().holdsApplication() && mount.isInPackage()
+        return Optional.of(role.options().image().holdsApplication() && mount.isInPackage()
                 ? new VolumeMount(name, ApplicationLayer.DIRECTORY + "/" + path, sizeBytes) : mount);
     }
 }

@@ -48,12 +48,6 @@ public record ImageOptions(
                 false, List.of(), List.of());
     }
 
-    /** Without what only people read. A tag or an index may change while the manifests stay. */
-    public ImageOptions withoutNames() {
-        return new ImageOptions(
-                "", "", manifests, webPort, process, health, files, anyPort, aliases, dependsOn, startsAfter, filesDigest);
-    }
-
     /** What lists show of it. */
     public ImageOptions summary() {
         return of(reference, digest, Map.of(), webPort);

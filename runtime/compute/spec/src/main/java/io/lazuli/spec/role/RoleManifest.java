@@ -28,6 +28,11 @@ public record RoleManifest(
         this(name, kind, roleClass, instances, isolation, memoryMib, stopTimeoutMillis, settings, requiredSettings, RoleOptions.NONE);
     }
 
+    /** The role as it runs if nothing is set by hand. */
+    public RoleSpec spec() {
+        return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, instances, options);
+    }
+
     public RoleManifest withOptions(RoleOptions others) {
         return new RoleManifest(
                 name, kind, roleClass, instances, isolation, memoryMib, stopTimeoutMillis, settings, requiredSettings, others);

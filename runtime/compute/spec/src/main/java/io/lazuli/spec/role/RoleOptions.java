@@ -63,100 +63,46 @@ public record RoleOptions(
         return sent == null ? NONE : sent;
     }
 
+    /** A copy with one other component, as {@link Components#with} makes it. */
+    public RoleOptions with(String path, Object value) {
+        return Components.with(this, path, value);
+    }
+
     public RoleOptions withRoutes(List<Route> others) {
-        return new RoleOptions(
-                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, others, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes, image);
+        return with("routes", others);
     }
 
     public RoleOptions withCommand(List<String> other) {
-        return new RoleOptions(
-                other, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes, image);
+        return with("command", other);
     }
 
     public RoleOptions withOwnHeap() {
-        return new RoleOptions(
-                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, true, maxUnavailable, beforeUpdate, job,
-                queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes, image);
+        return with("ownHeap", true);
     }
 
     public RoleOptions withBeforeUpdate(int position) {
-        return new RoleOptions(
-                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, position, job,
-                queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes, image);
-    }
-
-    public RoleOptions withQueue(QueueOptions other) {
-        return new RoleOptions(
-                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, other, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes, image);
-    }
-
-    public RoleOptions withEntity(EntityOptions other) {
-        return new RoleOptions(
-                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, other, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes, image);
-    }
-
-    public RoleOptions withMaxSteps(int steps) {
-        return new RoleOptions(
-                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, steps, web, sizing, databases, identity, holdsOnException, network, volumes, image);
-    }
-
-    public RoleOptions withWeb(WebOptions other) {
-        return new RoleOptions(
-                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, other, sizing, databases, identity, holdsOnException, network, volumes, image);
-    }
-
-    /** Only gateways read the policy, so instances neither get it nor restart for it. */
-    public RoleOptions withoutGatewayPolicy() {
-        return web.policy().equals(GatewayPolicy.NONE) ? this
-                : withWeb(web.withGatewayKeys(web.protocol(), web.healthService(), GatewayPolicy.NONE));
-    }
-
-    public RoleOptions withSizing(Sizing other) {
-        return new RoleOptions(
-                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, other, databases, identity, holdsOnException, network, volumes, image);
+        return with("beforeUpdate", position);
     }
 
     public RoleOptions withDatabases(List<DatabaseRef> others) {
-        return new RoleOptions(
-                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, others, identity, holdsOnException, network, volumes, image);
-    }
-
-    public RoleOptions withIdentity(IdentityOptions other) {
-        return new RoleOptions(
-                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, other, holdsOnException, network, volumes, image);
-    }
-
-    public RoleOptions withHoldOnException(boolean holds) {
-        return new RoleOptions(
-                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, identity, holds, network, volumes, image);
+        return with("databases", others);
     }
 
     public RoleOptions withNetwork(NetworkOptions other) {
-        return new RoleOptions(
-                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, other, volumes, image);
+        return with("network", other);
     }
 
     public RoleOptions withVolumes(VolumeOptions other) {
-        return new RoleOptions(
-                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, other, image);
+        return with("volumes", other);
     }
 
     public RoleOptions withImage(ImageOptions other) {
-        return new RoleOptions(
-                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes, other);
+        return with("image", other);
+    }
+
+    /** Only gateways read the policy, so instances do not get it. */
+    public RoleOptions withoutGatewayPolicy() {
+        return web.policy().equals(GatewayPolicy.NONE) ? this : with("web.policy", GatewayPolicy.NONE);
     }
 
     public boolean hasImage() {

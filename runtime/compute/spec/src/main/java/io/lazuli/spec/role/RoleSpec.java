@@ -43,26 +43,6 @@ public record RoleSpec(
         this(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, instances, RoleOptions.NONE);
     }
 
-    /** Whether an instance of the one would do as an instance of the other. */
-    public boolean runsLike(RoleSpec other) {
-        return withoutCountAndRoutes().equals(other.withoutCountAndRoutes());
-    }
-
-    /**
-     * Whether its instances go on in a version of another package. An image takes only its mounted files from the package, and
-     * their digest is in its options. It has to stop for a job that migrates its volumes.
-     */
-    public boolean outlivesPackage(List<RoleSpec> next) {
-        return options.hasImage() && next.stream().anyMatch(this::runsLike) && next.stream()
-                .noneMatch(job -> job.options.beforeUpdate() > 0 && job.options.volumes().ownerRole().equals(name));
-    }
-
-    private RoleSpec withoutCountAndRoutes() {
-        return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, 0,
-                options.withRoutes(List.of()).withoutGatewayPolicy().withSizing(options.sizing().ofInstances())
-                        .withImage(options.image().withoutNames()), secrets);
-    }
-
     public ScaleRule scaleRule() {
         return options.sizing().scale();
     }

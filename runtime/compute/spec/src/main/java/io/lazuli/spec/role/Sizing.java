@@ -7,9 +7,4 @@ package io.lazuli.spec.role;
  */
 public record Sizing(ScaleRule scale, Resources resources, boolean pinned) {
     public static final Sizing NONE = new Sizing(ScaleRule.NONE, Resources.NONE, false);
-
-    /** The part that running instances depend on. The rest can change without a restart. */
-    public Sizing ofInstances() {
-        return new Sizing(ScaleRule.NONE, resources, false);
-    }
 }

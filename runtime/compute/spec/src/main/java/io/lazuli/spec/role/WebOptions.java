@@ -38,11 +38,6 @@ public record WebOptions(
                 fallback, HttpProtocol.HTTP1, "", GatewayPolicy.NONE);
     }
 
-    public WebOptions withGatewayKeys(HttpProtocol otherProtocol, String otherHealthService, GatewayPolicy otherPolicy) {
-        return new WebOptions(healthTimeoutMillis, healthIntervalMillis, healthStatuses, cookieAffinity, rawTarget, war,
-                storedSessions, site, fallback, otherProtocol, otherHealthService, otherPolicy);
-    }
-
     /** Whether it needs the format level {@code GATEWAY}. */
     public boolean hasGatewayKeys() {
         return protocol != HttpProtocol.HTTP1 || !policy.equals(GatewayPolicy.NONE);

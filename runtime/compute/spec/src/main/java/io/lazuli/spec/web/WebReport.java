@@ -2,6 +2,7 @@ package io.lazuli.spec.web;
 
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.wire.WireMessage;
+import io.lazuli.spec.web.WebPublisherProtocol.Command;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -13,7 +14,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param catalogId of the node's catalog. A gateway must not use the instances with an older one
  */
 public record WebReport(
-        ActorRef<WebPublisherProtocol.Command> publisher, NodeId node, long sequence, WebCatalog catalog, List<WebInstance> instances,
+        ActorRef<Command> publisher, NodeId node, long sequence, WebCatalog catalog, List<WebInstance> instances,
         CatalogId catalogId) implements WireMessage {
 
     public WebReport {
@@ -23,7 +24,7 @@ public record WebReport(
     }
 
     public WebReport(
-            ActorRef<WebPublisherProtocol.Command> publisher, NodeId node, long sequence, WebCatalog catalog,
+            ActorRef<Command> publisher, NodeId node, long sequence, WebCatalog catalog,
             List<WebInstance> instances) {
         this(publisher, node, sequence, catalog, instances, catalog.id());
     }

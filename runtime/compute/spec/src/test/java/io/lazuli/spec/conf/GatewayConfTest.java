@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.spec.role.GatewayPolicy;
 import io.lazuli.spec.role.HttpProtocol;
 import io.lazuli.spec.role.RequestLimits;
+import io.lazuli.spec.role.RoleOptions;
 import io.lazuli.spec.role.WebOptions;
 import io.lazuli.testsupport.TestSeed;
 import java.util.List;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.Test;
 
 class GatewayConfTest {
 
+    private static final List<String> KEYS = RoleKeyTable.ROWS.stream()
+            .filter(key -> key.feature().equals(RoleFeature.GATEWAY) && !key.name().isEmpty()).map(RoleKey::name).toList();
     private static final String PROGRAM = "kind = web, command = [node, app.js]\n";
 
     @Test
@@ -33,9 +36,11 @@ class GatewayConfTest {
                 """, Map.of());
         Map<String, String> headers = Map.of("Server", "", "X-XSS-Protection", "0",
                 "Content-Security-Policy", "default-src 'self'; img-src https://*.example.org");
-        assertEquals(WebOptions.NONE.withGatewayKeys(HttpProtocol.GRPC, "shop.Cart", new GatewayPolicy(true, "www.example.org",
-                headers, new RequestLimits(120_000, 10_800_000, 1 << 20, 30, 60_000, 30), "pages/error.html", "")), web);
-        Map<String, String> shown = GatewayConf.values(web);
+        assertEquals(new WebOptions(0, 0, "", false, false, "", false, "", "", HttpProtocol.GRPC, "shop.Cart",
+                new GatewayPolicy(true, "www.example.org", headers,
+                        new RequestLimits(120_000, 10_800_000, 1 << 20, 30, 60_000, 30), "pages/error.html", "")), web);
+        Map<String, String> shown = RoleComparison.values(RoleKey.DEFAULTS.withOptions(RoleOptions.NONE.with("web", web)));
+        shown.keySet().removeAll(RoleComparison.values(RoleKey.DEFAULTS).keySet());
         assertEquals("\"\"", shown.put("response-headers.Server", ""));
         assertEquals(web, read(PROGRAM, shown));
     }
@@ -71,7 +76,7 @@ class GatewayConfTest {
             String text = random.ints(random.nextInt(6), 0, alphabet.length()).mapToObj(at -> alphabet.substring(at, at + 1))
                     .collect(Collectors.joining());
             Map<String, String> keys = List.of(Map.of("response-headers.A", text), Map.of("response-headers." + text, "a"),
-                    Map.of(GatewayConf.KEYS.get(random.nextInt(GatewayConf.KEYS.size())), text)).get(round % 3);
+                    Map.of(KEYS.get(random.nextInt(KEYS.size())), text)).get(round % 3);
             try {
                 read(PROGRAM, keys).policy().responseHeaders()
                         .forEach((name, value) -> assertTrue(name.matches("\\w+") && value.matches("\\p{Print}*"), text));

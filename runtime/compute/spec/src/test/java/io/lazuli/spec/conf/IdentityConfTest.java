@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.spec.role.IdentityOptions;
 import io.lazuli.spec.role.SignInRule;
 import java.net.URI;
@@ -107,7 +108,11 @@ class IdentityConfTest {
 
     @Test
     void aKeyWaitsForAllNodesEvenWithItsDefault() {
-        assertTrue(RoleQuantities.hasIdentity("roles.web { " + WEB + ", sign-in = off }"));
-        assertFalse(RoleQuantities.hasIdentity("roles.web { " + WEB + " }"));
+        assertTrue(hasIdentity("roles.web { " + WEB + ", sign-in = off }"));
+        assertFalse(hasIdentity("roles.web { " + WEB + " }"));
+    }
+
+    private static boolean hasIdentity(String serviceConf) {
+        return RoleLevels.ofText(serviceConf).stream().anyMatch(feature -> feature.level() == FormatLevel.IDENTITIES);
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.AddressRange;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.spec.role.NetworkOptions;
 import io.lazuli.spec.role.PublicPort;
 import io.lazuli.testsupport.TestSeed;
@@ -71,8 +72,8 @@ class NetworkConfTest {
 
     @Test
     void aKeyWaitsForAllNodesEvenWithItsDefault() {
-        assertTrue(RoleQuantities.hasNetworkKeys("roles.web.private = false"));
-        assertFalse(RoleQuantities.hasNetworkKeys("roles.ports.settings.private = false"));
+        assertTrue(hasNetworkKeys("roles.web.private = false"));
+        assertFalse(hasNetworkKeys("roles.ports.settings.private = false"));
     }
 
     @Test
@@ -91,7 +92,8 @@ class NetworkConfTest {
                 assertConsistent(network(conf, byHand), conf + byHand);
                 accepted++;
             } catch (InvalidPackageException refused) {
-                assertTrue(NetworkConf.KEYS.stream().anyMatch(refused.getMessage()::contains), refused.getMessage());
+                assertTrue(Stream.of("ports", "publish", "private", "client-networks")
+                        .anyMatch(refused.getMessage()::contains), refused.getMessage());
             }
         }
         assertTrue(accepted > 0);
@@ -113,5 +115,9 @@ class NetworkConfTest {
     private static NetworkOptions network(String conf, Map<String, String> keys) throws InvalidPackageException {
         return new PackageDescription("roles.web { " + conf + " }", Optional.of("a.Role"), false).manifest(Map.of("web", keys))
                 .roles().getFirst().options().network();
+    }
+
+    private static boolean hasNetworkKeys(String serviceConf) {
+        return RoleLevels.ofText(serviceConf).stream().anyMatch(feature -> feature.level() == FormatLevel.NETWORKS);
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.spec.role.VolumeMount;
 import io.lazuli.spec.role.VolumeOptions;
 import java.util.List;
@@ -50,8 +51,8 @@ class VolumeConfTest {
     void settingsOfTheseNamesStaySettings() throws InvalidPackageException {
         String text = "roles.web.settings { volumes = 3, update = daily }";
         assertEquals(VolumeOptions.NONE, of("web", text, Map.of()));
-        assertFalse(RoleQuantities.hasVolumeKeys(WEB + text));
-        assertTrue(RoleQuantities.hasVolumeKeys(WEB + "roles.web.update = default"));
+        assertFalse(hasVolumeKeys(WEB + text));
+        assertTrue(hasVolumeKeys(WEB + "roles.web.update = default"));
     }
 
     @ParameterizedTest
@@ -93,5 +94,9 @@ class VolumeConfTest {
     private static VolumeOptions of(String role, String text, Map<String, String> keysOfWeb) throws InvalidPackageException {
         return new PackageDescription(WEB + text, Optional.empty(), false).manifest(Map.of("web", keysOfWeb))
                 .role(role).orElseThrow().options().volumes();
+    }
+
+    private static boolean hasVolumeKeys(String serviceConf) {
+        return RoleLevels.ofText(serviceConf).stream().anyMatch(feature -> feature.level() == FormatLevel.VOLUMES);
     }
 }

@@ -14,7 +14,7 @@ class WorkflowConfTest {
 
     @Test
     void onlyAWorkflowRoleHasANumberOfStepsAndItHasItsOwnHeap() throws InvalidPackageException {
-        assertEquals(RoleOptions.NONE.withOwnHeap().withMaxSteps(64), options("kind = workflow"));
+        assertEquals(RoleOptions.NONE.withOwnHeap().with("maxSteps", 64), options("kind = workflow"));
         assertEquals(3, options("kind = workflow, concurrency = 3").maxSteps());
         assertEquals(0, options("kind = queue, concurrency = 3").maxSteps());
     }

@@ -20,7 +20,7 @@ class DrainTimesTest {
     @CsvSource({"HTTP1, 0, 2000, 2000", "HTTP1, 30000, 30000, 30000", "GRPC, 0, 2000, 4000", "HTTP2, 30000, 30000, 32000"})
     void theNodeWaitsUntilGatewaysHaveEndedTheCalls(HttpProtocol protocol, long stopMillis, long gatewayMillis, long nodeMillis) {
         RoleOptions options = new RoleOptions(List.of(), "", 0, 0, List.of(), false)
-                .withWeb(new WebOptions(0, 0, "", false, false, "", false, "", "", protocol, "", GatewayPolicy.NONE));
+                .with("web", new WebOptions(0, 0, "", false, false, "", false, "", "", protocol, "", GatewayPolicy.NONE));
         InstanceSpec spec = new InstanceSpec(new InstanceKey("shop", "web", 0), 1, "a".repeat(64), RoleKind.WEB, "",
                 Isolation.PROCESS, Map.of(), stopMillis, 64, options);
 
