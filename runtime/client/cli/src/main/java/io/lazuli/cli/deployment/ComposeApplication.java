@@ -29,10 +29,10 @@ final class ComposeApplication implements ImageApplication {
     private final boolean keepsWeb;
     private final Optional<ComposeFile.Web> chosen;
 
-    ComposeApplication(Path file, Application.Request request, Console console) {
+    ComposeApplication(Path file, SourceRequest request) {
         ImageFlags flags = request.imageFlags();
         this.file = file;
-        this.console = console;
+        this.console = request.console();
         try {
             compose = ComposeFile.read(file, request.environment(), request.overrides().takeEnvFiles(), flags.profiles,
                     !request.buildFlags().declinesBuild());

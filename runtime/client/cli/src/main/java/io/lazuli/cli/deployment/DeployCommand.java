@@ -11,7 +11,6 @@ import io.lazuli.api.fabric.Deployed;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
-import io.lazuli.api.fabric.PackageApi;
 import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.api.fabric.UpdateApi.Change;
 import io.lazuli.cli.admin.AdminClient;
@@ -40,7 +39,7 @@ public final class DeployCommand extends UpdateCommand {
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "FOLDER|FILE|SAMPLE", description = "The application, or the name of a "
             + "sample that comes with Lazuli: cart, guestbook, order, soap, team-site, word-count.")
-    private String source;
+    private String named;
 
     @Parameters(index = "1..*", paramLabel = "COMMAND", description = "After --, the words that replace the image's command.")
     private List<String> command = List.of();
@@ -77,22 +76,16 @@ public final class DeployCommand extends UpdateCommand {
     private SetupOptions setupOptions;
 
     private Optional<Setup> setup = Optional.empty();
-    private Application application;
+    private DeploySource source;
+    private BuildConfigChange buildChange;
 
     @Override
     public Integer call() {
-        try (Application opened = new Application(this, new Application.Request(imageFlags.arguments(source, command),
-                name, imageFlags, buildFlags, overrides, options().environment()), dryRun)) {
-            application = opened;
-            if (dryRun) {
-                return printServiceConf(opened.preview());
-            }
-            if (opened.plannedBuild().isPresent()) {
-                return buildAndDeploy(opened.plannedBuild().get());
-            }
-            try (LocalPackage local = opened.pack()) {
-                return deploy(local);
-            }
+        try (SourceFinder finder = new SourceFinder(new SourceRequest(this, imageFlags.arguments(named, command), name,
+                imageFlags, buildFlags, overrides, options().environment()), dryRun)) {
+            source = finder.find();
+            buildChange = finder.change();
+            return dryRun ? printServiceConf(source.preview()) : deploy();
         }
     }
 
@@ -105,52 +98,59 @@ public final class DeployCommand extends UpdateCommand {
         return 0;
     }
 
-    private int deploy(LocalPackage local) {
-        Optional<SetupConf> asked = SetupConf.of(local.file());
-        setupOptions.check(asked, local.label());
+    private int deploy() {
+        Optional<SetupConf> asked = source.setup();
+        setupOptions.check(asked, source.label());
         Overrides given = overrides.read(console(), () -> adminBefore(asked));
-        AdminClient admin = adminBefore(asked);
-        Optional<String> digest = application.store(admin, local, given, told());
-        if (digest.isEmpty()) {
-            return deployToEarlierRelease(admin, local, given.inQuery(console()));
-        }
-        SettingWarnings.print(admin, console(), digest::get, overrides.settingKeys());
-        DefaultName target = application.images().map(ImageDeployment::target).orElseGet(() -> {
-            String declared = name != null ? name
-                    : patiently(() -> admin.call(PackageApi.NAME, new PackageApi.OfPackage(digest.get()))).name();
-            return name != null || !declared.isEmpty()
-                    ? new DefaultName(declared, false) : LocalPackage.defaultName(local.source());
-        });
-        checkLosses(admin, target, local.label(), digest.get(), given);
-        beginSetup(asked, target.name(), local.isSample());
-        AdminClient inProject = asked.isPresent() ? admin() : admin;
-        return await(inProject, target.name(), submit(inProject, given, target, digest.get(), null));
-    }
-
-    private int buildAndDeploy(PlannedBuild planned) {
-        String deployment = planned.target().name();
-        setupOptions.check(planned.setup(), application.label());
-        Overrides given = overrides.read(console(), () -> adminBefore(planned.setup()));
-        if (planned.target().guessed() && application.isPackedByBuild()) {
-            refuseToReplace(adminBefore(planned.setup()), deployment, application.label());
-        }
-        BuildGuard.check(adminBefore(planned.setup()), console(), deployment, staged, given);
-        beginSetup(planned.setup(), deployment, false);
-        AdminClient admin = admin();
-        Application.Built built;
+        AdminClient admin = switch (source) {
+            case DeploySource.Packable packable -> adminBefore(asked);
+            case DeploySource.Buildable buildable -> prepareBuild(buildable, given);
+        };
+        String digest;
+        Integer build = null;
         DefaultName target;
         try {
-            built = application.runBuild(given, told());
-            target = application.images().map(ImageDeployment::target).orElse(planned.target());
-            SettingWarnings.print(admin, console(), built::digest, overrides.settingKeys());
-            // During an update the cloud would refuse this one, so the check would find nothing.
-            BuildGuard.awaitUpdate(admin, console(), deployment);
-            checkLosses(admin, target, application.label(), built.digest(), given);
+            switch (source) {
+                case DeploySource.Packable packable -> {
+                    Optional<String> stored = packable.store(admin, given, told());
+                    if (stored.isEmpty()) {
+                        return deployToEarlierRelease(admin, packable.local(), given.inQuery(console()));
+                    }
+                    digest = stored.get();
+                }
+                case DeploySource.Buildable buildable -> {
+                    DeploySource.Buildable.Result result = buildable.build(given, buildChange, told());
+                    digest = result.digest();
+                    build = result.number();
+                }
+            }
+            SettingWarnings.print(admin, console(), () -> digest, overrides.settingKeys());
+            target = source.target(admin, digest);
+            if (build != null) {
+                // During an update the cloud would refuse this one, so the check would find nothing.
+                BuildGuard.awaitUpdate(admin, console(), target.name());
+            }
+            checkLosses(admin, target, digest, given);
         } catch (AdminException | CliException e) {
             setup.ifPresent(Setup::abandon);
             throw e;
         }
-        return await(admin, deployment, submit(admin, given, target, built.digest(), built.number()));
+        if (asked.isPresent() && setup.isEmpty()) {
+            beginSetup(asked.get(), target.name());
+            admin = admin();
+        }
+        return await(admin, target.name(), submit(admin, given, target, digest, build));
+    }
+
+    /** A build runs in its project, so its setup begins before it. Returns the client for that project. */
+    private AdminClient prepareBuild(DeploySource.Buildable buildable, Overrides given) {
+        String deployment = buildable.plan().target().name();
+        if (buildable.needsFreeName()) {
+            refuseToReplace(adminBefore(buildable.setup()), deployment);
+        }
+        BuildGuard.check(adminBefore(buildable.setup()), console(), deployment, staged, given);
+        buildable.setup().ifPresent(asked -> beginSetup(asked, deployment));
+        return admin();
     }
 
     /** The setup may have yet to create the project. */
@@ -158,14 +158,15 @@ public final class DeployCommand extends UpdateCommand {
         return asked.isPresent() ? adminOfCloud() : admin();
     }
 
-    private void beginSetup(Optional<SetupConf> asked, String deployment, boolean sample) {
-        setup = asked.map(conf -> new Setup(this, options(), setupOptions, conf, deployment, sample));
-        setup.ifPresent(Setup::begin);
+    private void beginSetup(SetupConf asked, String deployment) {
+        boolean sample = source instanceof LocalSource own && own.local().isSample();
+        setup = Optional.of(new Setup(this, options(), setupOptions, asked, deployment, sample));
+        setup.get().begin();
     }
 
-    private void checkLosses(AdminClient admin, DefaultName target, String label, String digest, Overrides given) {
+    private void checkLosses(AdminClient admin, DefaultName target, String digest, Overrides given) {
         if (target.guessed()) {
-            refuseToReplace(admin, target.name(), label);
+            refuseToReplace(admin, target.name());
         } else if (staged) {
             lossCheck.runForStaging(admin, console(), target.name());
         } else {
@@ -180,9 +181,9 @@ public final class DeployCommand extends UpdateCommand {
         boolean replace = !target.guessed();
         setup.ifPresent(present -> present.expect(digest));
         try {
-            return given.send(console(), createDatabases || build != null || !application.change().equals(BuildConfigChange.NONE),
+            return given.send(console(), createDatabases || build != null || !buildChange.equals(BuildConfigChange.NONE),
                     (change, body) -> send(patient, ConfigApi.DEPLOY, new ConfigApi.DeployStored(deployment, policy.addTo(change),
-                            staged, replace, digest, createDatabases ? true : null, body.withBuild(application.change(), build))),
+                            staged, replace, digest, createDatabases ? true : null, body.withBuild(buildChange, build))),
                     change -> send(admin, UpdateApi.DEPLOY,
                             new UpdateApi.Deploy(deployment, policy.addTo(change), staged, replace, digest)));
         } catch (AdminException e) {
@@ -196,7 +197,7 @@ public final class DeployCommand extends UpdateCommand {
 
     private int await(AdminClient admin, String deployment, Deployed deployed) {
         SettingWarnings.print(console(), deployed);
-        if (application.plannedBuild().isEmpty() && !application.change().equals(BuildConfigChange.NONE)) {
+        if (source instanceof DeploySource.Packable && !buildChange.equals(BuildConfigChange.NONE)) {
             console().note("'lazuli config " + deployment + "' shows the options that are kept for the next deploy.");
         }
         try {
@@ -211,7 +212,7 @@ public final class DeployCommand extends UpdateCommand {
 
     @Override
     Map<String, JsonNode> conclude(Console told) {
-        application.images().ifPresent(present -> present.printVolumes(told));
+        source.printOutcome(told);
         return setup.map(present -> Map.<String, JsonNode>of("setup", present.finish(told))).orElse(Map.of());
     }
 
@@ -242,13 +243,9 @@ public final class DeployCommand extends UpdateCommand {
                 + "); add '--name " + existing.name() + "' to update it, or choose another --name");
     }
 
-    private static void refuseToReplace(AdminClient admin, String deployment, String label) {
-        try {
-            throw wouldReplace(label, admin.call(DeploymentApi.SHOW, new OfDeployment(deployment)));
-        } catch (AdminException e) {
-            if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
-                throw e;
-            }
-        }
+    private void refuseToReplace(AdminClient admin, String deployment) {
+        Lookup.found(() -> admin.call(DeploymentApi.SHOW, new OfDeployment(deployment))).ifPresent(existing -> {
+            throw wouldReplace(source.label(), existing);
+        });
     }
 }

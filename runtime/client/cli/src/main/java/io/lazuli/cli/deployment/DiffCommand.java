@@ -53,20 +53,25 @@ public final class DiffCommand extends CloudCommand {
 
     @Override
     public Integer call() {
-        try (Application application = new Application(this, new Application.Request(imageFlags.arguments(source, command),
-                name, imageFlags, buildFlags, overrides, options().environment()), false)) {
-            application.plannedBuild().ifPresent(planned -> console().note("A deploy would build " + planned.summary()
-                    + ". This command builds nothing, so it does not know the result's "
-                    + (application.isPackedByBuild() ? "roles." : "ports and volumes.")));
-            if (application.isPackedByBuild()) {
-                return diffWithoutPackage(overrides.read(console(), this::admin));
-            }
-            try (LocalPackage local = application.pack()) {
-                Overrides given = overrides.read(console(), this::admin);
-                application.images().ifPresent(present -> present.addTo(given));
-                return diff(local, given);
-            }
+        try (SourceFinder finder = new SourceFinder(new SourceRequest(this, imageFlags.arguments(source, command), name,
+                imageFlags, buildFlags, overrides, options().environment()), false)) {
+            return switch (finder.find()) {
+                case DeploySource.Packable packable -> diff(packable);
+                case ImageBuild build -> {
+                    noteUnknown(build.plan(), "ports and volumes");
+                    yield diff(build.images());
+                }
+                case DeploySource.Buildable buildable -> {
+                    noteUnknown(buildable.plan(), "roles");
+                    yield diffWithoutPackage(overrides.read(console(), this::admin));
+                }
+            };
         }
+    }
+
+    private void noteUnknown(PlannedBuild plan, String parts) {
+        console().note("A deploy would build " + plan.summary()
+                + ". This command builds nothing, so it does not know the result's " + parts + ".");
     }
 
     /** A build of its own would stop that of a deploy which is under way. */
@@ -82,7 +87,10 @@ public final class DiffCommand extends CloudCommand {
         return 0;
     }
 
-    private int diff(LocalPackage local, Overrides given) {
+    private int diff(DeploySource.Packable packable) {
+        LocalPackage local = packable.local();
+        Overrides given = overrides.read(console(), this::admin);
+        packable.addTo(given);
         AdminClient admin = admin();
         admin.call(DeploymentApi.SHOW, new OfDeployment(name));
         String digest = PackageSender.send(admin, console(), local)

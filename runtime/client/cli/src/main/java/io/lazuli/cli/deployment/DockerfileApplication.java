@@ -39,11 +39,12 @@ final class DockerfileApplication implements ImageApplication {
     private final boolean takesFlags;
     private final Console console;
 
-    DockerfileApplication(DefaultName name, SourceFolder folder, ImageFlags flags, ImageFlags.Arguments given, Console console)
-            throws IOException, PackingException {
+    DockerfileApplication(DefaultName name, SourceFolder folder, SourceRequest request) throws IOException, PackingException {
+        ImageFlags flags = request.imageFlags();
+        ImageFlags.Arguments given = request.given();
         this.name = name;
         this.folder = folder;
-        this.console = console;
+        this.console = request.console();
         this.single = new SingleImage(given.source(), REFERENCE, Optional.empty(), flags, given.command());
         String written = folder.serviceConf().orElse("");
         this.takesFlags = ServiceConfText.roles(written).isEmpty();

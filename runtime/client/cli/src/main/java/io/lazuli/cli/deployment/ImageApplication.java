@@ -24,7 +24,8 @@ sealed interface ImageApplication permits SingleImage, ComposeApplication, Image
     record DefaultName(String name, boolean guessed) {}
 
     /** It is empty for an application without images, and for a Dockerfile. No cloud is asked. */
-    static Optional<ImageApplication> find(Application.Request request, Console console) {
+    static Optional<ImageApplication> find(SourceRequest request) {
+        Console console = request.console();
         ImageFlags.Arguments given = request.given();
         ImageFlags flags = request.imageFlags();
         Optional<Path> path = Optional.ofNullable(given.source()).filter(LocalPackage::isOwnPath).map(Path::of);
@@ -32,7 +33,7 @@ sealed interface ImageApplication permits SingleImage, ComposeApplication, Image
         if (path.filter(Files::isRegularFile).filter(ComposeFile::isYaml).isPresent()) {
             flags.refuse(ImageFlags.OF_IMAGE, "one image; a compose file takes --web SERVICE:PORT");
             flags.refuseThoseOfImage(given, purpose);
-            return Optional.of(new ComposeApplication(path.get(), request, console));
+            return Optional.of(new ComposeApplication(path.get(), request));
         }
         flags.refuse(ImageFlags.OF_COMPOSE, "a compose file, as in 'lazuli deploy compose.yaml'");
         Optional<ImageApplication> single = given.source() == null

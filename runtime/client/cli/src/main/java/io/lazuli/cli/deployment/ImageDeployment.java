@@ -1,5 +1,6 @@
 package io.lazuli.cli.deployment;
 
+import static io.lazuli.cli.admin.Patience.ifReachable;
 import static io.lazuli.cli.admin.Patience.patiently;
 
 import io.lazuli.api.build.BuildApi;
@@ -9,16 +10,14 @@ import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.image.ImageApi;
 import io.lazuli.api.image.PullApi;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
-import io.lazuli.cli.admin.Patience;
-import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.deployment.ImageApplication.DefaultName;
 import io.lazuli.cli.image.ImageOrigin;
 import io.lazuli.cli.image.RegistryImage;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.packing.Packed;
 import io.lazuli.packing.image.ImageLock;
-import java.net.HttpURLConnection;
+import java.io.Closeable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,18 +25,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Makes the package of an application with images, and brings those into the cloud. */
-final class ImageDeployment implements AutoCloseable {
+final class ImageDeployment implements DeploySource.Packable, Closeable {
 
     /** Stands for an image that is not built yet. */
     static final String UNBUILT_DIGEST = "sha256:" + "0".repeat(64);
 
     private final ImageApplication application;
+    private final Optional<DefaultName> givenName;
     private final Console console;
     private final Supplier<AdminClient> admin;
     private final Map<String, ImageOrigin> origins = new TreeMap<>();
@@ -45,14 +44,16 @@ final class ImageDeployment implements AutoCloseable {
     private String secretOfBases = "";
     private Optional<Deployment> live = Optional.empty();
     private ImageLock lock = ImageLock.NONE;
-    private ImageApplication.DefaultName target;
+    private DefaultName target;
+    private LocalPackage local;
 
-    ImageDeployment(ImageApplication application, String registrySecret, CloudCommand command) {
+    ImageDeployment(ImageApplication application, SourceRequest request) {
         this.application = application;
-        this.console = command.console();
-        this.admin = command::admin;
+        this.givenName = request.givenName();
+        this.console = request.console();
+        this.admin = request.command()::admin;
         try {
-            open(registrySecret);
+            open(request.imageFlags().registrySecret);
         } catch (CliException e) {
             close();
             throw e;
@@ -88,21 +89,25 @@ final class ImageDeployment implements AutoCloseable {
                 new ImageLock.Entry(image.digest(), image.manifests(), image.volumes(), image.exposedPorts())));
     }
 
-    /** Resolves the images, and stores nothing. The name is null unless the command gives one. */
-    LocalPackage pack(String name) {
-        resolve(name);
-        String conf = lock.addedTo(application.serviceConf(live, lock));
-        Packed packed = LocalPackage.packing(application.label(),
-                () -> application.files().pack(conf, LocalPackage.scratch()));
-        packed.file().toFile().deleteOnExit();
-        packed.notes().forEach(console::note);
-        return new LocalPackage(Path.of(name()), packed, false);
+    @Override
+    public LocalPackage local() {
+        if (local == null) {
+            resolve();
+            String conf = lock.addedTo(application.serviceConf(live, lock));
+            Packed packed = LocalPackage.packing(application.label(),
+                    () -> application.files().pack(conf, LocalPackage.scratch()));
+            packed.file().toFile().deleteOnExit();
+            packed.notes().forEach(console::note);
+            local = new LocalPackage(Path.of(name()), packed, false);
+        }
+        return local;
     }
 
     /** The {@code service.conf}, with the keys that would go beside it as comments. */
-    String preview(String name) {
+    @Override
+    public String preview() {
         if (application.needsLiveDeployment()) {
-            resolve(name);
+            resolve();
         }
         Overrides beside = new Overrides(false);
         addTo(beside);
@@ -110,30 +115,19 @@ final class ImageDeployment implements AutoCloseable {
                 + beside.keys().stream().map(key -> "# Set by hand: " + key + "\n").collect(Collectors.joining());
     }
 
-    void resolve(String name) {
-        target = name == null ? application.defaultName() : new ImageApplication.DefaultName(name, false);
+    void resolve() {
+        target = givenName.orElseGet(application::defaultName);
         AdminClient client = admin.get();
-        ImageApi.Support support = found(() -> client.call(ImageApi.SUPPORT), Overrides::isOfEarlierRelease)
+        ImageApi.Support support = Lookup
+                .found(() -> ifReachable(() -> client.call(ImageApi.SUPPORT)), Overrides::isOfEarlierRelease)
                 .orElseThrow(() -> new CliException("the cloud's version of Lazuli runs no images; upgrade it first"));
-        live = found(() -> client.call(DeploymentApi.SHOW, new OfDeployment(name())),
-                refusal -> refusal.status() == HttpURLConnection.HTTP_NOT_FOUND);
+        live = Lookup.found(() -> ifReachable(() -> client.call(DeploymentApi.SHOW, new OfDeployment(name()))));
         if (target.guessed() && live.isPresent() && !isSameApplication(live.get())) {
             throw DeployCommand.wouldReplace(application.label(), live.get());
         }
         Map<String, ImageLock.Entry> entries = new TreeMap<>(built);
         origins.forEach((reference, origin) -> entries.put(reference, origin.resolve(client, name(), support)));
         lock = new ImageLock(entries);
-    }
-
-    private static <R> Optional<R> found(Supplier<R> request, Predicate<AdminException> absent) {
-        try {
-            return Optional.of(Patience.ifReachable(request));
-        } catch (AdminException e) {
-            if (absent.test(e)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
     }
 
     /** Whether each live role stays and has one of the images, in any version. */
@@ -154,17 +148,30 @@ final class ImageDeployment implements AutoCloseable {
     }
 
     /** Another application may take a guessed name while the layers move. */
-    ImageApplication.DefaultName target() {
-        return new ImageApplication.DefaultName(name(), target.guessed() && live.isEmpty());
+    @Override
+    public DefaultName target(AdminClient client, String digest) {
+        return new DefaultName(name(), target.guessed() && live.isEmpty());
     }
 
-    void addTo(Overrides given) {
+    @Override
+    public void addTo(Overrides given) {
         application.addTo(given, live, admin);
         lock.images().values().stream().flatMap(image -> image.volumes().stream())
                 .forEach(path -> given.keys().replaceAll(key -> VolumeFlags.forImageVolume(key, path)));
     }
 
-    void storeImages(Console told) {
+    @Override
+    public Optional<String> store(AdminClient client, Overrides given, Console told) {
+        LocalPackage withLock = local();
+        addTo(given);
+        Optional<String> digest = PackageSender.send(client, console, withLock);
+        storeImages(told);
+        // The cloud may drop the package while the layers move.
+        PackageSender.send(client, console, withLock);
+        return digest;
+    }
+
+    private void storeImages(Console told) {
         AdminClient client = admin.get();
         origins.forEach((reference, origin) -> {
             ImageOrigin.Transfer transfer = origin.store(client, name());
@@ -174,7 +181,8 @@ final class ImageDeployment implements AutoCloseable {
     }
 
     /** Names the volumes that the cloud has made of the images' {@code VOLUME} paths. */
-    void printVolumes(Console told) {
+    @Override
+    public void printOutcome(Console told) {
         if (lock.images().values().stream().allMatch(image -> image.volumes().isEmpty())) {
             return;
         }
@@ -191,5 +199,8 @@ final class ImageDeployment implements AutoCloseable {
     @Override
     public void close() {
         origins.values().forEach(ImageOrigin::close);
+        if (local != null) {
+            local.close();
+        }
     }
 }

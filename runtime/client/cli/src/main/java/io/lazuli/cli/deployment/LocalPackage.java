@@ -6,6 +6,7 @@ import io.lazuli.packing.Packed;
 import io.lazuli.packing.Packer;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.ProcfileRules;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -16,7 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** The package of what a command names: a file, a sample or a folder. @param source as it is on the disk */
-record LocalPackage(Path source, Packed packed, boolean isSample) implements AutoCloseable {
+record LocalPackage(Path source, Packed packed, boolean isSample) implements Closeable {
 
     /** Tells what it has found, unless the source is a package already. */
     static LocalPackage open(String named, ProcfileRules rules, Console console) {

@@ -7,17 +7,30 @@ import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import java.net.HttpURLConnection;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** A request about something that may not be there. */
-final class Lookup {
+public final class Lookup {
 
     private Lookup() {}
 
-    static <Q extends Record, R> Optional<R> find(AdminClient admin, Endpoint<Q, R> endpoint, Q request) {
+    /** As {@link #found(Supplier)}, and again while no node answers. */
+    public static <Q extends Record, R> Optional<R> find(AdminClient admin, Endpoint<Q, R> endpoint, Q request) {
+        return found(() -> patiently(() -> admin.call(endpoint, request)));
+    }
+
+    /** Empty if the cloud answers with 404, as a node of an earlier release also does for a route that it lacks. */
+    public static <R> Optional<R> found(Supplier<R> request) {
+        return found(request, refusal -> refusal.status() == HttpURLConnection.HTTP_NOT_FOUND);
+    }
+
+    /** Empty if the cloud's refusal is one that {@code absent} accepts. */
+    public static <R> Optional<R> found(Supplier<R> request, Predicate<AdminException> absent) {
         try {
-            return Optional.of(patiently(() -> admin.call(endpoint, request)));
+            return Optional.of(request.get());
         } catch (AdminException e) {
-            if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+            if (!absent.test(e)) {
                 throw e;
             }
             return Optional.empty();

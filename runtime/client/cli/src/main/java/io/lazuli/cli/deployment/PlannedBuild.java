@@ -1,9 +1,10 @@
 package io.lazuli.cli.deployment;
 
 import io.lazuli.api.build.BuildApi;
-import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.api.fabric.BuildConfigChange;
 import io.lazuli.cli.build.BuildClient;
 import io.lazuli.cli.build.BuildText;
+import io.lazuli.cli.deployment.ImageApplication.DefaultName;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.kernel.files.FileDigest;
 import io.lazuli.packing.Packed;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * A build that a deploy needs. Nothing has been sent yet.
@@ -28,27 +30,27 @@ import java.util.TreeMap;
  * @param method what completes "builds it with ..." for people
  * @param dockerfiles none for a recipe or a command
  */
-record PlannedBuild(ImageApplication.DefaultName target, String method, SourceFolder.Selected source,
+record PlannedBuild(SourceRequest request, DefaultName target, String method, SourceFolder.Selected source,
         List<BuildApi.Dockerfile> dockerfiles, Optional<SourceFolder.Commit> commit, Optional<SetupConf> setup) {
 
     /** A command goes before a Dockerfile, and that before a recipe. It refuses what no node could build. */
-    static PlannedBuild ofFolder(ImageApplication.DefaultName target, SourceFolder folder, Optional<String> command)
+    static PlannedBuild ofFolder(SourceRequest request, DefaultName target, SourceFolder folder, Optional<String> command)
             throws IOException, PackingException {
         Tree outline = folder.outline();
         Optional<SetupConf> setup = folder.resource(SetupConf.PATH).map(SetupConf::parse);
         if (command.isEmpty() && Recipes.configuredCommand(outline).isEmpty() && outline.isFile(SourceFolder.DOCKERFILE)) {
             SourceFolder.Selected context = folder.selectFor(SourceFolder.DOCKERFILE);
-            return new PlannedBuild(target, SourceFolder.DOCKERFILE, context, List.of(new BuildApi.Dockerfile(
+            return new PlannedBuild(request, target, SourceFolder.DOCKERFILE, context, List.of(new BuildApi.Dockerfile(
                     DockerfileApplication.IMAGE, ".", context.dockerfile().orElseThrow(), "", Map.of())), folder.commit(), setup);
         }
         SourceFolder.Selected source = folder.select();
         return new PlannedBuild(
-                target, Recipes.plan(source.tree(), command).recipe(), source, List.of(), folder.commit(), setup);
+                request, target, Recipes.plan(source.tree(), command).recipe(), source, List.of(), folder.commit(), setup);
     }
 
     /** Each context gets a folder of its own in the source, because each has its own patterns. */
-    static PlannedBuild ofCompose(ImageApplication.DefaultName target, ComposeApplication compose,
-            Map<String, String> environment) throws IOException, PackingException {
+    static PlannedBuild ofCompose(SourceRequest request, ComposeApplication compose) throws IOException, PackingException {
+        Map<String, String> environment = request.environment();
         Map<List<Object>, String> folders = new HashMap<>();
         Map<String, SourceFolder.Selected> contexts = new TreeMap<>();
         List<BuildApi.Dockerfile> dockerfiles = new ArrayList<>();
@@ -64,13 +66,14 @@ record PlannedBuild(ImageApplication.DefaultName target, String method, SourceFo
             dockerfiles.add(new BuildApi.Dockerfile(
                     entry.getKey(), at, at + "/" + contexts.get(at).dockerfile().orElseThrow(), build.stage(), build.args()));
         }
-        return new PlannedBuild(target, "Dockerfile of " + String.join(", ", compose.builds().keySet()),
+        DefaultName target = request.givenName().orElseGet(compose::defaultName);
+        return new PlannedBuild(request, target, "Dockerfile of " + String.join(", ", compose.builds().keySet()),
                 SourceFolder.Selected.join(contexts), dockerfiles, SourceFolder.of(compose.folder(), environment).commit(),
                 Optional.empty());
     }
 
     /** Empty if there is no commit. */
-    String commitText() {
+    private String commitText() {
         return commit.map(known -> known.id() + (known.dirty() ? "-dirty" : "")).orElse("");
     }
 
@@ -79,16 +82,27 @@ record PlannedBuild(ImageApplication.DefaultName target, String method, SourceFo
                 + (commit.isEmpty() ? "" : " from commit " + BuildText.shortCommit(commitText()))).replace('\n', ' ');
     }
 
-    /** Returns the build if it has succeeded. */
-    BuildApi.Build run(AdminClient admin, Console told, BuildApi.Order order) throws IOException, PackingException {
+    /** Prints what the source has to note, and returns the first line of a {@link DeploySource#preview}. */
+    String preview() {
+        source.notes().forEach(request.console()::note);
+        return "# The cloud would build " + summary() + ".\n";
+    }
+
+    /** Returns the build if it has succeeded. @param registrySecret empty if there is none */
+    BuildApi.Build run(Overrides given, BuildConfigChange change, String registrySecret, Console told) {
+        BuildApi.Order order = new BuildApi.Order(UUID.randomUUID().toString(), commitText(), dockerfiles,
+                request.buildFlags().noCache(), registrySecret, given.body().withBuild(change, null), given.unset());
+        BuildClient client = new BuildClient(request.command().admin(), told);
         told.progress("packing the source");
-        try (Packed packed = source.pack(LocalPackage.scratch())) {
-            Path file = packed.file();
-            file.toFile().deleteOnExit();
-            packed.notes().forEach(told::note);
-            told.print("Building " + summary() + " in the cloud.");
-            return new BuildClient(admin, told).run(new BuildApi.Start(target.name(), order), file, FileDigest.of(file),
-                    PackageSender.progress(told, "the source", Files.size(file)));
-        }
+        return LocalPackage.packing(request.label(), () -> {
+            try (Packed packed = source.pack(LocalPackage.scratch())) {
+                Path file = packed.file();
+                file.toFile().deleteOnExit();
+                packed.notes().forEach(told::note);
+                told.print("Building " + summary() + " in the cloud.");
+                return client.run(new BuildApi.Start(target.name(), order), file, FileDigest.of(file),
+                        PackageSender.progress(told, "the source", Files.size(file)));
+            }
+        });
     }
 }
