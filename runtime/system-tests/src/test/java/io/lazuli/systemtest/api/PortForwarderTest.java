@@ -10,6 +10,7 @@ import io.lazuli.api.server.TunnelApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.connect.PortForwarder;
+import io.lazuli.cli.connect.TunnelConnection;
 import io.lazuli.net.listen.BlockingListeners;
 import io.lazuli.net.listen.Listeners;
 import io.lazuli.testsupport.TestSeed;
@@ -90,7 +91,7 @@ class PortForwarderTest {
         AdminClient admin = new AdminClient(List.of("http://127.0.0.1:" + cloud.api.port()), Optional.of(token), "the test");
         TunnelApi.OfPort target = new TunnelApi.OfPort("shop", "cache", port, null);
         forwarding = new FutureTask<>(() -> {
-            new PortForwarder(listener, () -> admin.connect(target), problems::add).run();
+            new PortForwarder(listener, () -> TunnelConnection.open(admin, target), problems::add).run();
             return null;
         });
         Thread.startVirtualThread(forwarding);

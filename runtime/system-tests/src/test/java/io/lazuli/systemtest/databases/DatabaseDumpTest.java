@@ -19,6 +19,7 @@ import io.lazuli.api.database.LoginApi;
 import io.lazuli.backup.remote.RemoteCloud;
 import io.lazuli.backup.work.Retry;
 import io.lazuli.backup.work.Ticker;
+import io.lazuli.cli.backup.NodeConnection;
 import io.lazuli.database.copy.CopyRecord;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
@@ -161,7 +162,7 @@ class DatabaseDumpTest {
     @Test
     @Order(5)
     void aLoginThatIsAddedDuringABackupLeavesItsDumpRestorable() throws SQLException {
-        RemoteCloud transfers = cloud.admin().transfers();
+        RemoteCloud transfers = NodeConnection.toCloud(cloud.admin());
         Retry retry = new Retry(Ticker.system(), Retry.PATIENCE);
         RestoreOptions options = new RestoreOptions("late", Instant.EPOCH, false);
         try (Checkpoint checkpoint = transfers.checkpoint()) {

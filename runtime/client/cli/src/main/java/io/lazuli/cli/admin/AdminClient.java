@@ -12,18 +12,12 @@ import io.lazuli.api.QuickJson;
 import io.lazuli.api.Resource;
 import io.lazuli.api.StreamedDownload;
 import io.lazuli.api.access.AccessApi;
-import io.lazuli.api.backup.TransferApi;
 import io.lazuli.api.fleet.UpgradeApi;
 import io.lazuli.api.monitor.StatusApi;
-import io.lazuli.api.server.TunnelApi;
-import io.lazuli.api.storage.AccountApi;
-import io.lazuli.api.storage.QueueApi;
-import io.lazuli.backup.remote.RemoteCloud;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.net.client.HttpClients;
 import io.lazuli.net.client.Trust;
-import io.lazuli.storage.client.Credential;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,9 +40,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -56,7 +48,6 @@ import java.util.UUID;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -80,7 +71,7 @@ public final class AdminClient {
     /** Longer than the default of {@code lazuli.admin.request-timeout}. */
     private static final Duration SLOW_TIMEOUT = Duration.ofSeconds(35);
     /** For the largest package on a slow line. {@link FileBody} ends an upload that stands still. */
-    private static final Duration UPLOAD_TIMEOUT = Duration.ofHours(2);
+    public static final Duration UPLOAD_TIMEOUT = Duration.ofHours(2);
     /** For a stream of any length. {@link FileBody} ends one that stands still. */
     private static final Duration STREAM_TIMEOUT = Duration.ofDays(1);
     /** A node holds a connection while its role wakes. */
@@ -123,7 +114,8 @@ public final class AdminClient {
     /** @param contentType empty if there is no body */
     private record Outgoing(String method, String path, BodyPublisher body, String contentType, Attempts attempts) {}
 
-    private interface Handshake<T> {
+    /** Opens a WebSocket at one node, as {@link WebSockets#open} does. */
+    public interface Handshake<T> {
         T open(HttpClient http, HttpRequest request) throws IOException, InterruptedException;
     }
 
@@ -184,6 +176,11 @@ public final class AdminClient {
 
     public AdminClient withToken(RenewedToken other) {
         return new AdminClient(endpoints, Optional.of(other), trust, whoseCloud, quickTimeout, project, guard, http);
+    }
+
+    /** A client for one node only, with the token as it is now, and without a project. */
+    public AdminClient onlyAt(String endpoint) {
+        return new AdminClient(List.of(endpoint), tokenText(), trust, endpoint);
     }
 
     /** The same client without a token and without a project. */
@@ -353,16 +350,11 @@ public final class AdminClient {
         return WatchedDownload.of(content.get());
     }
 
-    /** Opens one connection to a private port. It fails as {@link #call} does. */
-    public TunnelConnection connect(TunnelApi.OfPort port) {
-        return renewingToken(() -> connectOnce(naming(TunnelApi.OPEN.uri(port)), TunnelConnection::new));
-    }
-
-    /** Opens a WebSocket of {@link io.lazuli.api.shell.ShellApi}. It fails as {@link #call} does. */
-    public <Q extends Record> ShellConnection openShell(Endpoint<Q, byte[]> endpoint, Q request) {
+    /** Opens a WebSocket at the first node that takes it. It fails as {@link #call} does. */
+    public <Q extends Record, T> T connect(Endpoint<Q, byte[]> endpoint, Q request, Handshake<T> handshake) {
         String path = endpoint.uri(request);
         guard.ifPresent(present -> present.check(endpoint.method(), path));
-        return renewingToken(() -> connectOnce(naming(path), ShellConnection::new));
+        return renewingToken(() -> connectOnce(naming(path), handshake));
     }
 
     private <T> T connectOnce(String path, Handshake<T> handshake) {
@@ -398,16 +390,11 @@ public final class AdminClient {
         return send("POST", Endpoint.BASE + path, BodyPublishers.ofByteArray(ApiJson.write(body)), JSON, quickTimeout);
     }
 
-    /** The cloud as backups and restores see it. Fails at once if no node answers or the token is wrong. */
-    public RemoteCloud transfers() {
-        call(AccountApi.LIST, new AccountApi.ListAccounts(null, null));
-        return new RemoteCloud(endpoints.stream().map(endpoint -> new NodeConnection(this, endpoint)).toList());
-    }
-
-    /** To one node only. The caller watches the time. */
-    Future<HttpResponse<byte[]>> transferAt(String endpoint, TransferApi.Transfer step, BodyPublisher body) {
-        HttpRequest.Builder request = request(endpoint, TransferApi.CALL.uri(step), UPLOAD_TIMEOUT);
-        return http.sendAsync(request.method(TransferApi.CALL.method(), body).build(), BodyHandlers.ofByteArray());
+    /** Sends a request to one node only, and does not wait. The caller judges the status; see {@link #refusal}. */
+    public <Q extends Record> CompletableFuture<HttpResponse<byte[]>> sendTo(
+            String node, Endpoint<Q, ?> endpoint, Q request, BodyPublisher body) {
+        HttpRequest.Builder outgoing = request(node, naming(endpoint.uri(request)), quickTimeout).method(endpoint.method(), body);
+        return http.sendAsync(outgoing.build(), BodyHandlers.ofByteArray());
     }
 
     /** False if a request that names no deployment or account surely acts in {@code default}. */
@@ -423,26 +410,6 @@ public final class AdminClient {
     /** That of a request which is sent now. */
     public Optional<String> tokenText() {
         return token.map(present -> present.text().strip());
-    }
-
-    /** The name of the project's account. */
-    public String ownAccount() {
-        try {
-            return call(QueueApi.OWN_ACCOUNT).name();
-        } catch (AdminException e) {
-            throw e.status() != HttpURLConnection.HTTP_FORBIDDEN ? e
-                    : new AdminException(e.status(), e.code(), e.getMessage() + "; name a project with --project, or an account "
-                            + "with --account");
-        }
-    }
-
-    /** For requests to the storage proxy of the management API. */
-    public Credential credential() {
-        return (method, uri, headers) -> {
-            Map<String, String> more = new HashMap<>(headers);
-            tokenText().ifPresent(value -> more.put("Authorization", "Bearer " + value));
-            return new Credential.Signed(uri, more);
-        };
     }
 
     /** Also for the cloud's other ports. */
@@ -598,7 +565,8 @@ public final class AdminClient {
         throw refusal(response.statusCode(), response.body());
     }
 
-    AdminException refusal(int status, String text) {
+    /** What a node means by an answer whose status tells of no success. */
+    public AdminException refusal(int status, String text) {
         JsonNode body = parse(text);
         // Whatever answers in place of a node may have JSON of any form.
         ErrorReply.Problem error = body.path("error").isObject()

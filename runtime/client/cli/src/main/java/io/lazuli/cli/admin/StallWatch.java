@@ -8,12 +8,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Lets a request take long, but not stand still for long. */
-final class StallWatch {
+public final class StallWatch {
 
     private volatile long movedNanos;
 
     /** Bytes of the request have left. Any thread. */
-    void moved() {
+    public void moved() {
         movedNanos = System.nanoTime();
     }
 
@@ -22,7 +22,7 @@ final class StallWatch {
      *
      * @param stalled the beginning of the message that tells of too long a silence
      */
-    <T> T await(Future<T> answer, Duration maxSilence, String stalled)
+    public <T> T await(Future<T> answer, Duration maxSilence, String stalled)
             throws HttpTimeoutException, ExecutionException, InterruptedException {
         moved();
         try {

@@ -9,19 +9,20 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
 /** Blocking use of the JDK's WebSockets. */
-final class WebSockets {
+public final class WebSockets {
 
     private WebSockets() {}
 
     /** @throws IOException a {@link java.net.http.WebSocketHandshakeException} if the node refuses */
-    static WebSocket open(HttpClient http, HttpRequest request, WebSocket.Listener listener)
+    public static WebSocket open(HttpClient http, HttpRequest request, WebSocket.Listener listener)
             throws IOException, InterruptedException {
         WebSocket.Builder builder = http.newWebSocketBuilder().connectTimeout(request.timeout().orElseThrow());
         request.headers().map().forEach((name, values) -> builder.header(name, values.getFirst()));
         return await(builder.buildAsync(URI.create(request.uri().toString().replaceFirst("^http", "ws")), listener));
     }
 
-    static <T> T await(Future<T> result) throws IOException, InterruptedException {
+    /** Waits for a step of a WebSocket, and throws its failure. */
+    public static <T> T await(Future<T> result) throws IOException, InterruptedException {
         try {
             return result.get();
         } catch (ExecutionException e) {

@@ -61,7 +61,7 @@ public final class BackupCommand extends RepositoryCommand {
         BackupRequest request = new BackupRequest(accounts, passphrase.read(options().environment()), rate.bytesPerSecond());
         BackupResult result = inRepository(place, repository -> {
             BackupResult made = repository.backup(
-                    new UnusedVolumes(admin().transfers(), this::volumes, Ticker.system()), request, this::show);
+                    new UnusedVolumes(NodeConnection.toCloud(admin()), this::volumes, Ticker.system()), request, this::show);
             report(made.generation().summary("command", "", repository.place()));
             return made;
         });

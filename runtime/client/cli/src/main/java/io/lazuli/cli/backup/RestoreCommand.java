@@ -125,8 +125,8 @@ public final class RestoreCommand extends RepositoryCommand {
                 Optional.ofNullable(at).map(text -> TimeText.latestOf("--at", text, ZoneId.systemDefault())), accounts,
                 Optional.ofNullable(as), items, except, replace, partial, passphrase.read(options().environment()),
                 withoutSecrets, rate.bytesPerSecond());
-        RestoreResult result =
-                inRepository(place, repository -> repository.restore(adminOfCloud().transfers(), request, this::show));
+        RestoreResult result = inRepository(place,
+                repository -> repository.restore(NodeConnection.toCloud(adminOfCloud()), request, this::show));
         print(result, Console.plain(text(result)));
         if (!result.missing().isEmpty()) {
             throw new CliException("the database " + as + " was restored only in part");

@@ -68,7 +68,7 @@ final class BlobClient {
 
     /** For a caller that may use the account's data, but not read its keys. The management API signs the requests. */
     static BlobClient byProxy(AdminClient admin, List<String> endpoints) {
-        return new BlobClient(endpoints, Optional.empty(), "", admin.credential(), admin.trust());
+        return new BlobClient(endpoints, Optional.empty(), "", BlobRoute.proxyCredential(admin), admin.trust());
     }
 
     private BlobClient(

@@ -5,12 +5,16 @@ import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.storage.AccountApi;
 import io.lazuli.api.storage.OfAccount;
+import io.lazuli.cli.account.OwnAccount;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.local.ConnectionString;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.storage.client.Credential;
 import java.net.HttpURLConnection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -51,6 +55,15 @@ public record BlobRoute(String account, List<String> endpoints, Optional<String>
         return new BlobRoute(account, endpoints, Optional.of(keys.key1()), false);
     }
 
+    /** For requests to the storage proxy of the management API. */
+    public static Credential proxyCredential(AdminClient admin) {
+        return (method, uri, headers) -> {
+            Map<String, String> more = new HashMap<>(headers);
+            admin.tokenText().ifPresent(value -> more.put("Authorization", "Bearer " + value));
+            return new Credential.Signed(uri, more);
+        };
+    }
+
     private static BlobRoute byProxy(AdminClient admin, String account, boolean keysOff) {
         return new BlobRoute(account, admin.endpoints().stream()
                 .map(node -> node + Endpoint.BASE + "/storage/" + account + "/blob").toList(), Optional.empty(), keysOff);
@@ -59,7 +72,7 @@ public record BlobRoute(String account, List<String> endpoints, Optional<String>
     /** Nodes of earlier releases do not tell it. */
     private static String ownAccount(AdminClient admin) {
         try {
-            return admin.ownAccount();
+            return OwnAccount.name(admin);
         } catch (AdminException e) {
             if (e.status() != HttpURLConnection.HTTP_NOT_FOUND || admin.mayBeInOtherProject()) {
                 throw e;

@@ -76,7 +76,7 @@ abstract class RotatingCommand extends ServiceCall {
                 .flatMap(node -> node.endpoints().values().stream()).collect(Collectors.toSet());
         String why = "all endpoints are those of revoked nodes";
         for (String endpoint : all.endpoints()) {
-            AdminClient one = new AdminClient(List.of(endpoint), all.tokenText(), all.trust(), endpoint);
+            AdminClient one = all.onlyAt(endpoint);
             try {
                 if (!revoked.contains(endpoint) && !revokedNodes.contains(one.call(DiagnosisApi.MEMBERS).node())) {
                     return one;

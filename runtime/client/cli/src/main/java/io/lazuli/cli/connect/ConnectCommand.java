@@ -59,7 +59,7 @@ public final class ConnectCommand extends CloudCommand {
             } else {
                 console().print(HOST + ":" + bound + " leads to port " + port + " of " + name + ". Ctrl-C ends it.");
             }
-            new PortForwarder(listener, () -> admin.connect(target),
+            new PortForwarder(listener, () -> TunnelConnection.open(admin, target),
                     problem -> console().note("lazuli: a connection has failed: " + problem)).run();
         }
         return 0;

@@ -1,7 +1,6 @@
 package io.lazuli.cli.connect;
 
 import io.lazuli.cli.admin.AdminException;
-import io.lazuli.cli.admin.TunnelConnection;
 import io.lazuli.cli.terminal.CliException;
 import java.io.IOException;
 import java.net.Socket;

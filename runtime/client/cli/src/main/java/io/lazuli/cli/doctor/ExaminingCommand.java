@@ -69,8 +69,7 @@ abstract class ExaminingCommand extends CloudCommand {
     private Optional<AdminClient> answering(InstalledNode node, Optional<String> givenToken) {
         try {
             AdminClient all = node.admin(givenToken.or(node::token));
-            return all.endpoints().stream().map(url -> new AdminClient(List.of(url), all.tokenText(), all.trust(), url))
-                    .filter(ExaminingCommand::answers).findFirst();
+            return all.endpoints().stream().map(all::onlyAt).filter(ExaminingCommand::answers).findFirst();
         } catch (CliException e) {
             console().note("lazuli: warning: " + e.getMessage());
             return Optional.empty();

@@ -35,7 +35,7 @@ public final class ExecCommand extends CloudCommand {
             throw new CliException("name one instance, as in " + name + (instance.role() == null ? "/ROLE/0" : "/0")
                     + "; 'lazuli ps " + instance.deployment() + "' shows them");
         }
-        return RemoteShell.run(options(), command, invocation -> admin().openShell(
-                ShellApi.EXEC, new ShellApi.Exec(instance.deployment(), instance.role(), instance.index(), invocation)));
+        return RemoteShell.run(options(), command, invocation -> admin().connect(ShellApi.EXEC,
+                new ShellApi.Exec(instance.deployment(), instance.role(), instance.index(), invocation), ShellConnection::new));
     }
 }

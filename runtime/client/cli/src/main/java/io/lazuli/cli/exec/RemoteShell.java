@@ -5,7 +5,6 @@ import io.lazuli.api.shell.ShellApi.Invocation;
 import io.lazuli.api.shell.ShellFrame;
 import io.lazuli.api.shell.ShellFrame.Exit;
 import io.lazuli.cli.admin.AdminException;
-import io.lazuli.cli.admin.ShellConnection;
 import io.lazuli.cli.command.GlobalOptions;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;

@@ -5,6 +5,7 @@ import io.lazuli.api.shell.ShellApi;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.exec.RemoteShell;
+import io.lazuli.cli.exec.ShellConnection;
 import io.lazuli.cli.terminal.CliException;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
@@ -96,8 +97,8 @@ public final class RunCommand extends CloudCommand {
         if (detach || givenRequestId != null) {
             throw new CliException("an interactive run belongs to its connection, so -i takes neither --detach nor --request-id");
         }
-        return RemoteShell.run(options(), arguments, invocation ->
-                admin().openShell(ShellApi.RUN, new ShellApi.Run(job.deployment(), job.role(), invocation, secrets, instance)));
+        return RemoteShell.run(options(), arguments, invocation -> admin().connect(ShellApi.RUN,
+                new ShellApi.Run(job.deployment(), job.role(), invocation, secrets, instance), ShellConnection::new));
     }
 
     private void noteDroppedInput() {

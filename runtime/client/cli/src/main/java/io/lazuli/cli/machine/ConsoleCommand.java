@@ -59,8 +59,7 @@ public final class ConsoleCommand extends CloudCommand {
             }
             InetAddress[] named = InetAddress.getAllByName(URI.create(origin).getHost());
             if (origin.startsWith("https:") && named.length == 1 && nodes.contains(named[0])) {
-                return Optional.of(
-                        new AdminClient(List.of(origin), admin.tokenText(), admin.trust(), origin).ask(ServerApi.CONSOLE_LINK));
+                return Optional.of(admin.onlyAt(origin).ask(ServerApi.CONSOLE_LINK));
             }
         } catch (UnknownHostException | IllegalArgumentException e) {
             obstacle = "its name is not known here";

@@ -1,5 +1,6 @@
 package io.lazuli.cli.queue;
 
+import io.lazuli.cli.account.OwnAccount;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.storage.QueueApi;
@@ -16,7 +17,7 @@ final class QueueAccount {
     /** Settles the account, and returns the client. The paths without an account are those of the project {@code default}. */
     AdminClient in(AdminClient admin) {
         if (account == null && admin.mayBeInOtherProject()) {
-            account = admin.ownAccount();
+            account = OwnAccount.name(admin);
         }
         return admin;
     }

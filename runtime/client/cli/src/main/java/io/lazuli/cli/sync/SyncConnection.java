@@ -63,8 +63,8 @@ record SyncConnection(RemoteLocation location, Access access, Signer signer) {
         }
         BlobRoute route = BlobRoute.find(admin, named);
         return of(RemoteLocation.of(route.account(), folder.target()), route.endpoints().stream(),
-                route.key().map(key -> Credential.blobKey(route.account(), key)).orElseGet(admin::credential), admin,
-                new ByToken(route));
+                route.key().map(key -> Credential.blobKey(route.account(), key))
+                        .orElseGet(() -> BlobRoute.proxyCredential(admin)), admin, new ByToken(route));
     }
 
     private static SyncConnection of(
@@ -79,8 +79,7 @@ record SyncConnection(RemoteLocation location, Access access, Signer signer) {
         RuntimeException failure = null;
         for (String node : admin.endpoints()) {
             try {
-                urls.add(new AdminClient(List.of(node), admin.tokenText(), admin.trust(), node).impatient(ADDRESS_TIMEOUT)
-                        .call(AccountApi.BLOB_ADDRESS).url());
+                urls.add(admin.onlyAt(node).impatient(ADDRESS_TIMEOUT).call(AccountApi.BLOB_ADDRESS).url());
             } catch (AdminException e) {
                 failure = e.status() == HttpURLConnection.HTTP_NOT_FOUND
                         ? new IllegalArgumentException("sync works once all nodes of the cloud are upgraded") : e;

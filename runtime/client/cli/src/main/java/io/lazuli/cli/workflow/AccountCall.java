@@ -5,6 +5,7 @@ import io.lazuli.api.Resource;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.workflow.HubApi;
+import io.lazuli.cli.account.OwnAccount;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Reply;
@@ -64,7 +65,7 @@ abstract class AccountCall extends CloudCommand {
 
     final String account() {
         if (givenAccount == null && ownAccount == null) {
-            ownAccount = inProjectOfHub().ownAccount();
+            ownAccount = OwnAccount.name(inProjectOfHub());
         }
         return givenAccount == null ? ownAccount : givenAccount;
     }

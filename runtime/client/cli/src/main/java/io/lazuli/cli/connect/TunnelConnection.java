@@ -1,8 +1,10 @@
-package io.lazuli.cli.admin;
+package io.lazuli.cli.connect;
 
 import static io.lazuli.cli.admin.WebSockets.await;
 
 import io.lazuli.api.server.TunnelApi;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.WebSockets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -37,8 +39,12 @@ public final class TunnelConnection implements AutoCloseable {
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
     private final WebSocket socket;
 
-    /** @throws IOException a {@link java.net.http.WebSocketHandshakeException} if the node refuses */
-    TunnelConnection(HttpClient http, HttpRequest request) throws IOException, InterruptedException {
+    /** Opens one connection to a private port. It fails as {@link AdminClient#call} does. */
+    public static TunnelConnection open(AdminClient admin, TunnelApi.OfPort port) {
+        return admin.connect(TunnelApi.OPEN, port, TunnelConnection::new);
+    }
+
+    private TunnelConnection(HttpClient http, HttpRequest request) throws IOException, InterruptedException {
         socket = WebSockets.open(http, request, new Receiver());
     }
 

@@ -1,7 +1,8 @@
-package io.lazuli.cli.admin;
+package io.lazuli.cli.exec;
 
 import io.lazuli.api.shell.ShellApi;
 import io.lazuli.api.shell.ShellFrame;
+import io.lazuli.cli.admin.WebSockets;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -32,7 +33,8 @@ public final class ShellConnection implements AutoCloseable {
     private final Thread heartbeats;
     private CompletableFuture<WebSocket> lastSend;
 
-    ShellConnection(HttpClient http, HttpRequest request) throws IOException, InterruptedException {
+    /** It is a {@link io.lazuli.cli.admin.AdminClient.Handshake}. */
+    public ShellConnection(HttpClient http, HttpRequest request) throws IOException, InterruptedException {
         socket = WebSockets.open(http, request, new Receiver());
         lastSend = CompletableFuture.completedFuture(socket);
         heartbeats = Thread.ofPlatform().daemon().name("shell-heartbeats").start(this::sendHeartbeats);

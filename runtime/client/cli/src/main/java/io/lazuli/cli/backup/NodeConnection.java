@@ -1,10 +1,15 @@
-package io.lazuli.cli.admin;
+package io.lazuli.cli.backup;
 
 import io.lazuli.api.backup.BackupException;
 import io.lazuli.api.backup.BackupException.Reason;
 import io.lazuli.api.backup.TransferApi;
+import io.lazuli.api.storage.AccountApi;
 import io.lazuli.backup.remote.Connection;
 import io.lazuli.backup.remote.Operation;
+import io.lazuli.backup.remote.RemoteCloud;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.StallWatch;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,21 +17,30 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
 /** The calls of a backup or restore to one node's management API. A call may take long, but not stand still for long. */
-record NodeConnection(AdminClient admin, String endpoint) implements Connection {
+public record NodeConnection(AdminClient admin, String endpoint) implements Connection {
 
     /** Longer than a node waits for the rest of its cloud. */
     private static final Duration MAX_SILENCE = Duration.ofSeconds(70);
     /** These look at whole accounts, or wait until a deployment is removed. */
     private static final Duration MAX_LONG_SILENCE = Duration.ofMinutes(5);
 
+    /** The cloud as backups and restores see it. Fails at once if no node answers or the token is wrong. */
+    public static RemoteCloud toCloud(AdminClient admin) {
+        admin.call(AccountApi.LIST, new AccountApi.ListAccounts(null, null));
+        AdminClient ofCloud = admin.inProject(Optional.empty()).impatient(AdminClient.UPLOAD_TIMEOUT);
+        return new RemoteCloud(admin.endpoints().stream().map(endpoint -> new NodeConnection(ofCloud, endpoint)).toList());
+    }
+
     @Override
     public byte[] call(Operation operation, InputStream body, long lengthBytes) throws IOException {
         WatchedBody watched = new WatchedBody(body);
-        Future<HttpResponse<byte[]>> answer = admin.transferAt(endpoint, new TransferApi.Transfer(operation.pathName()),
+        Future<HttpResponse<byte[]>> answer = admin.sendTo(endpoint, TransferApi.CALL,
+                new TransferApi.Transfer(operation.pathName()),
                 BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> watched), lengthBytes));
         try {
             boolean slow = operation == Operation.CHECKPOINT || operation == Operation.BEGIN || operation == Operation.FINISH;
