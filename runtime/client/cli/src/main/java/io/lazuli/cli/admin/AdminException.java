@@ -34,6 +34,11 @@ public final class AdminException extends RuntimeException {
         return status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN;
     }
 
+    /** Whether the node lacks the route, because it is of an earlier release. */
+    public boolean isUnknownRoute() {
+        return code.equals("NotFound");
+    }
+
     public String code() {
         return code;
     }

@@ -8,6 +8,7 @@ import io.lazuli.api.storage.OfAccount;
 import io.lazuli.cli.account.OwnAccount;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.local.ConnectionString;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.storage.client.Credential;
@@ -71,14 +72,8 @@ public record BlobRoute(String account, List<String> endpoints, Optional<String>
 
     /** Nodes of earlier releases do not tell it. */
     private static String ownAccount(AdminClient admin) {
-        try {
-            return OwnAccount.name(admin);
-        } catch (AdminException e) {
-            if (e.status() != HttpURLConnection.HTTP_NOT_FOUND || admin.mayBeInOtherProject()) {
-                throw e;
-            }
-            return ConnectionString.ACCOUNT;
-        }
+        return Lookup.unless(refusal -> refusal.status() == HttpURLConnection.HTTP_NOT_FOUND && !admin.mayBeInOtherProject(),
+                () -> OwnAccount.name(admin)).orElse(ConnectionString.ACCOUNT);
     }
 
     @Override

@@ -2,14 +2,15 @@ package io.lazuli.cli.build;
 
 import static io.lazuli.cli.admin.Patience.patiently;
 
+import io.lazuli.api.Empty;
 import io.lazuli.api.build.BuildApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.local.Interruption;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
-import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -65,15 +66,8 @@ public final class BuildClient {
 
     /** A cloud of an earlier version has no builds. */
     private Optional<BuildApi.Build> runningOn(String node) {
-        try {
-            return patiently(() -> admin.call(BuildApi.LIST_ALL)).builds().stream()
-                    .filter(build -> !build.hasEnded() && node.equals(build.node())).findFirst();
-        } catch (AdminException e) {
-            if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+        return Lookup.find(admin, BuildApi.LIST_ALL, Empty.INSTANCE).stream().flatMap(all -> all.builds().stream())
+                .filter(build -> !build.hasEnded() && node.equals(build.node())).findFirst();
     }
 
     private BuildApi.Build follow(BuildApi.Start start, Path source, String digest, LongConsumer progress) {

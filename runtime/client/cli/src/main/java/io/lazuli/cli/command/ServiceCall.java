@@ -34,7 +34,7 @@ public abstract class ServiceCall extends CloudCommand {
 
     /** Turns the refusal of a node that lacks the route into the advice to upgrade. It returns any other refusal unchanged. */
     public static RuntimeException explained(AdminException refusal, String subject) {
-        return refusal.code().equals("NotFound")
+        return refusal.isUnknownRoute()
                 ? new CliException("the node that has answered knows no " + subject + "; upgrade all nodes first") : refusal;
     }
 

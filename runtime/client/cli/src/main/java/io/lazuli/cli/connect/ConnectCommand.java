@@ -2,7 +2,7 @@ package io.lazuli.cli.connect;
 
 import io.lazuli.api.server.TunnelApi;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.instance.InstanceAddress;
 import io.lazuli.cli.terminal.CliException;
@@ -67,12 +67,7 @@ public final class ConnectCommand extends CloudCommand {
 
     /** It fails if the cloud has no such port. */
     private static int numberOf(AdminClient admin, TunnelApi.OfPort target) {
-        try {
-            return admin.call(TunnelApi.CHECK, target).port();
-        } catch (AdminException e) {
-            throw !e.code().equals("NotFound") ? e
-                    : new CliException("the cloud's version of Lazuli has no private ports; upgrade it first");
-        }
+        return Lookup.requireSupport("has no private ports", () -> admin.call(TunnelApi.CHECK, target)).port();
     }
 
     private ServerSocketChannel listen(int preferred) throws IOException {

@@ -5,13 +5,13 @@ import io.lazuli.api.database.ArchiveApi.Archive;
 import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.admin.Patience;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,14 +35,7 @@ record ArchiveClient(AdminClient admin, Console console) {
      * @param name empty for all
      */
     List<Reply<Archive>> list(String name) {
-        try {
-            return list(admin, name);
-        } catch (AdminException e) {
-            if (e.status() != HttpURLConnection.HTTP_UNAVAILABLE) {
-                throw e;
-            }
-            return Patience.patiently(() -> list(admin, name));
-        }
+        return Patience.ifReachable(() -> list(admin, name));
     }
 
     /** It warns, and does not fail, if the cloud cannot tell. */
@@ -57,15 +50,8 @@ record ArchiveClient(AdminClient admin, Console console) {
     }
 
     private static List<Reply<Archive>> list(AdminClient admin, String name) {
-        try {
-            return admin.ask(ArchiveApi.LIST, new ArchiveApi.Search(name.isEmpty() ? null : name))
-                    .elements(ArchiveApi.Archives::archives, "archives");
-        } catch (AdminException e) {
-            if (!e.code().equals(DatabaseClient.NO_ROUTE)) {
-                throw e;
-            }
-            return List.of();
-        }
+        return Lookup.ifSupported(() -> admin.ask(ArchiveApi.LIST, new ArchiveApi.Search(name.isEmpty() ? null : name)))
+                .map(reply -> reply.elements(ArchiveApi.Archives::archives, "archives")).orElse(List.of());
     }
 
     /** The archive that the name stands for, if no live database has that name. */
@@ -85,7 +71,7 @@ record ArchiveClient(AdminClient admin, Console console) {
         try {
             Patience.patiently(() -> slowIn(project).call(ArchiveApi.PURGE, new DatabaseApi.OfDatabase(name)));
         } catch (AdminException e) {
-            if (!e.code().equals(DatabaseClient.NO_ROUTE)) {
+            if (!e.isUnknownRoute()) {
                 throw new CliException(name + " is deleted, but its archive stays: " + e.getMessage());
             }
         }
@@ -119,7 +105,7 @@ record ArchiveClient(AdminClient admin, Console console) {
                 console.progress(database + ": " + progress.step() + (progress.totalBytes() == 0 ? "" : ", "
                         + ByteCount.of((double) progress.doneBytes()) + " of " + ByteCount.of((double) progress.totalBytes())));
             } catch (AdminException e) {
-                if (e.code().equals(DatabaseClient.NO_ROUTE)) {
+                if (e.isUnknownRoute()) {
                     throw new CliException("the cloud's version of Lazuli " + ifUnknown + "; upgrade it first");
                 }
                 if (!e.code().equals(TIMED_OUT)) {

@@ -1,6 +1,7 @@
 package io.lazuli.cli.database;
 
 import io.lazuli.api.ApiException;
+import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.Name;
 import io.lazuli.api.database.DatabaseApi;
@@ -8,6 +9,7 @@ import io.lazuli.api.database.DatabaseApi.Database;
 import io.lazuli.api.database.LoginApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.admin.Patience;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
@@ -29,9 +31,6 @@ public final class DatabaseClient {
 
     /** Longer than a node waits for the servers of a database. */
     static final Duration SLOW_TIMEOUT = Duration.ofSeconds(40);
-
-    /** The code with which an earlier release answers. */
-    static final String NO_ROUTE = "NotFound";
 
     /** The paths that came with databases themselves. */
     private static final String OF_FIRST_RELEASE = "(?!.*/(logins|settings|scratch|restart|log|database-extensions)\\b).*";
@@ -61,12 +60,8 @@ public final class DatabaseClient {
     }
 
     <Q extends Record, R> Reply<R> ask(Endpoint<Q, R> endpoint, Q request) {
-        try {
-            return (endpoint.changes() ? admin.impatient(SLOW_TIMEOUT) : admin).ask(endpoint, request);
-        } catch (AdminException e) {
-            throw !e.code().equals(NO_ROUTE) ? e : new CliException("the cloud's version of Lazuli has "
-                    + (endpoint.path().matches(OF_FIRST_RELEASE) ? "no databases" : "no such command") + "; upgrade it first");
-        }
+        return Lookup.requireSupport(endpoint.path().matches(OF_FIRST_RELEASE) ? "has no databases" : "has no such command",
+                () -> (endpoint.changes() ? admin.impatient(SLOW_TIMEOUT) : admin).ask(endpoint, request));
     }
 
     /** For a request that is safe to repeat. It waits for a cloud that is busy, but not for one that is not there. */
@@ -103,14 +98,9 @@ public final class DatabaseClient {
     }
 
     void delete(Database database) {
-        try {
-            repeat(DatabaseApi.DELETE, new DatabaseApi.Delete(database.name(), database.id()));
-        } catch (AdminException e) {
-            // The answer to an earlier attempt was lost, or somebody else was faster.
-            if (!e.code().equals("DatabaseNotFound")) {
-                throw e;
-            }
-        }
+        // It is gone if the answer to an earlier attempt was lost, or if somebody else was faster.
+        Lookup.unless("DatabaseNotFound",
+                () -> repeat(DatabaseApi.DELETE, new DatabaseApi.Delete(database.name(), database.id())));
     }
 
     /** Returns the database when it serves in that epoch or a later one. */
@@ -177,13 +167,7 @@ public final class DatabaseClient {
     }
 
     private List<Database> ofCloud() {
-        try {
-            return Patience.patiently(() -> admin.inProject(Optional.empty()).call(DatabaseApi.LIST)).databases();
-        } catch (AdminException e) {
-            if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
-                throw e;
-            }
-            return List.of();
-        }
+        return Lookup.find(admin.inProject(Optional.empty()), DatabaseApi.LIST, Empty.INSTANCE).map(all -> all.databases())
+                .orElse(List.of());
     }
 }

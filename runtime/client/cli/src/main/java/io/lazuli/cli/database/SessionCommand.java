@@ -8,6 +8,7 @@ import io.lazuli.api.database.SessionApi.Ended;
 import io.lazuli.api.database.SessionApi.Session;
 import io.lazuli.api.database.SessionApi.Sessions;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
@@ -30,12 +31,8 @@ abstract class SessionCommand extends OneDatabase {
     }
 
     final <Q extends Record, R> Reply<R> ask(Endpoint<Q, R> endpoint, Q request) {
-        try {
-            return admin().impatient(DatabaseClient.SLOW_TIMEOUT).ask(endpoint, request);
-        } catch (AdminException e) {
-            throw e.code().equals(DatabaseClient.NO_ROUTE)
-                    ? new CliException("the cloud's version of Lazuli cannot show or end sessions; upgrade it first") : e;
-        }
+        return Lookup.requireSupport("cannot show or end sessions",
+                () -> admin().impatient(DatabaseClient.SLOW_TIMEOUT).ask(endpoint, request));
     }
 
     @Command(name = "sessions", description = "Lists the sessions on all copies, with their statements.")

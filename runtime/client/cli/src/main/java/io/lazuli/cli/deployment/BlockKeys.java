@@ -3,7 +3,7 @@ package io.lazuli.cli.deployment;
 import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -30,17 +30,12 @@ final class BlockKeys {
             return List.of();
         }
         AdminClient admin = cloud.get();
-        try {
+        return Lookup.ifSupported(() -> {
             List<String> settable = admin.call(ConfigApi.KEYS).keys();
             List<ConfigApi.Setting> settings = admin.call(ConfigApi.SHOW, new OfDeployment(deployment)).settings();
             return alike.stream().filter(key -> settable.contains(asListed(key.group(2))) && settings.stream()
                             .noneMatch(setting -> setting.role().equals(key.group(1)) && setting.key().equals(key.group(2))))
                     .map(Matcher::group).toList();
-        } catch (AdminException e) {
-            if (Overrides.isOfEarlierRelease(e)) {
-                return List.of();
-            }
-            throw e;
-        }
+        }).orElse(List.of());
     }
 }

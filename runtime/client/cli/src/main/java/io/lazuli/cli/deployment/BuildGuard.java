@@ -6,6 +6,7 @@ import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.api.secret.SecretApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import java.time.Duration;

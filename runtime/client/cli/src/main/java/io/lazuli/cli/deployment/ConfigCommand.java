@@ -3,10 +3,9 @@ package io.lazuli.cli.deployment;
 import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.build.BuildText;
 import io.lazuli.cli.command.CloudCommand;
-import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Table;
 import io.lazuli.kernel.config.Redactor;
 import io.lazuli.kernel.config.Sizes;
@@ -31,26 +30,15 @@ public final class ConfigCommand extends CloudCommand {
 
     @Override
     public Integer call() {
-        try {
-            print(admin().ask(reveal ? ConfigApi.REVEAL : ConfigApi.SHOW, new OfDeployment(name)), json, this::text);
-        } catch (AdminException e) {
-            throw Overrides.isOfEarlierRelease(e)
-                    ? new CliException("the cloud's version of Lazuli cannot list settings; upgrade it first") : e;
-        }
+        print(Lookup.requireSupport("cannot list settings",
+                () -> admin().ask(reveal ? ConfigApi.REVEAL : ConfigApi.SHOW, new OfDeployment(name))), json, this::text);
         return 0;
     }
 
     /** Those of the live version. A cloud of an earlier release has none. */
     static List<ConfigApi.SecretUse> secretsOf(AdminClient admin, String name) {
-        try {
-            return admin.call(ConfigApi.SHOW, new OfDeployment(name)).settings().stream().map(ConfigApi.Setting::secret)
-                    .filter(Objects::nonNull).distinct().toList();
-        } catch (AdminException e) {
-            if (Overrides.isOfEarlierRelease(e)) {
-                return List.of();
-            }
-            throw e;
-        }
+        return Lookup.ifSupported(() -> admin.call(ConfigApi.SHOW, new OfDeployment(name)).settings()).orElse(List.of())
+                .stream().map(ConfigApi.Setting::secret).filter(Objects::nonNull).distinct().toList();
     }
 
     private String text(ConfigApi.Config config) {

@@ -15,6 +15,7 @@ import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.api.fabric.UpdateApi.Change;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.deployment.ImageApplication.DefaultName;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;

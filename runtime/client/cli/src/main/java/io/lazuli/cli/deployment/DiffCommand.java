@@ -6,7 +6,7 @@ import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.api.fabric.UpdateApi.Change;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
@@ -106,17 +106,12 @@ public final class DiffCommand extends CloudCommand {
     }
 
     private Reply<UpdateApi.Differences> compare(AdminClient admin, String digest, Overrides given) {
-        try {
-            return admin.ask(reveal ? ConfigApi.REVEAL_DIFF : ConfigApi.DIFF,
-                    new ConfigApi.Compare(name, digest, given.changeWith(List.of()), given.body()));
-        } catch (AdminException e) {
-            if (!Overrides.isOfEarlierRelease(e)) {
-                throw e;
-            }
-        }
-        Change change = given.inQuery(console());
-        console().note("lazuli: warning: the cloud's version of Lazuli masks no settings");
-        return admin.ask(UpdateApi.DIFF, new UpdateApi.Diff(name, digest, change));
+        return Lookup.ifSupported(() -> admin.ask(reveal ? ConfigApi.REVEAL_DIFF : ConfigApi.DIFF,
+                new ConfigApi.Compare(name, digest, given.changeWith(List.of()), given.body()))).orElseGet(() -> {
+                    Change change = given.inQuery(console());
+                    console().note("lazuli: warning: the cloud's version of Lazuli masks no settings");
+                    return admin.ask(UpdateApi.DIFF, new UpdateApi.Diff(name, digest, change));
+                });
     }
 
     private void print(List<UpdateApi.Difference> differences) {

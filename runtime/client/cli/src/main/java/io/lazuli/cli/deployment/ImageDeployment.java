@@ -10,6 +10,7 @@ import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.image.ImageApi;
 import io.lazuli.api.image.PullApi;
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.deployment.ImageApplication.DefaultName;
 import io.lazuli.cli.image.ImageOrigin;
 import io.lazuli.cli.image.RegistryImage;
@@ -118,9 +119,8 @@ final class ImageDeployment implements DeploySource.Packable, Closeable {
     void resolve() {
         target = givenName.orElseGet(application::defaultName);
         AdminClient client = admin.get();
-        ImageApi.Support support = Lookup
-                .found(() -> ifReachable(() -> client.call(ImageApi.SUPPORT)), Overrides::isOfEarlierRelease)
-                .orElseThrow(() -> new CliException("the cloud's version of Lazuli runs no images; upgrade it first"));
+        ImageApi.Support support =
+                Lookup.requireSupport("runs no images", () -> ifReachable(() -> client.call(ImageApi.SUPPORT)));
         live = Lookup.found(() -> ifReachable(() -> client.call(DeploymentApi.SHOW, new OfDeployment(name()))));
         if (target.guessed() && live.isPresent() && !isSameApplication(live.get())) {
             throw DeployCommand.wouldReplace(application.label(), live.get());

@@ -3,7 +3,7 @@ package io.lazuli.cli.deployment;
 import io.lazuli.api.Name;
 import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.terminal.CliException;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,11 +99,7 @@ public final class KeyOptions {
 
     /** Returns the keys that can be set. A node of an earlier release would ignore all of them. */
     private static List<String> requireSupport(AdminClient admin) {
-        try {
-            return admin.call(ConfigApi.KEYS).keys();
-        } catch (AdminException e) {
-            throw Overrides.isOfEarlierRelease(e) ? unsupported() : e;
-        }
+        return Lookup.ifSupported(() -> admin.call(ConfigApi.KEYS)).orElseThrow(KeyOptions::unsupported).keys();
     }
 
     static CliException unsupported() {

@@ -87,7 +87,7 @@ public final class LossGuard {
                 return unchecked(e);
             }
             if (failsOnLoss && !e.code().equals("DeploymentNotFound")) {
-                throw !Overrides.isOfEarlierRelease(e) ? e : new CliException("the cloud's version of Lazuli cannot check "
+                throw !e.isUnknownRoute() ? e : new CliException("the cloud's version of Lazuli cannot check "
                         + "this command for lost files; upgrade it first, or leave out " + FLAG);
             }
             // An earlier release lacks the route. The command itself meets any other refusal again, and explains it.

@@ -2,11 +2,12 @@ package io.lazuli.cli.deployment;
 
 import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.api.fabric.UpdateApi.Change;
-import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -38,20 +39,9 @@ record Overrides(List<String> counts, List<String> settings, List<String> secret
     /** @param preferBody whether that form is tried also without settings */
     <R> R send(
             Console console, boolean preferBody, BiFunction<Change, ConfigApi.Settings, R> inBody, Function<Change, R> inQuery) {
-        if (preferBody || !settings.isEmpty() || !secrets.isEmpty() || !keys.isEmpty()) {
-            try {
-                return inBody.apply(changeWith(List.of()), body());
-            } catch (AdminException e) {
-                if (!isOfEarlierRelease(e)) {
-                    throw e;
-                }
-            }
-        }
-        return inQuery.apply(inQuery(console));
-    }
-
-    static boolean isOfEarlierRelease(AdminException refusal) {
-        return refusal.code().equals("NotFound");
+        boolean hasBody = preferBody || !settings.isEmpty() || !secrets.isEmpty() || !keys.isEmpty();
+        Optional<R> answer = hasBody ? Lookup.ifSupported(() -> inBody.apply(changeWith(List.of()), body())) : Optional.empty();
+        return answer.orElseGet(() -> inQuery.apply(inQuery(console)));
     }
 
     ConfigApi.Settings body() {

@@ -4,6 +4,7 @@ import static io.lazuli.cli.admin.Patience.patiently;
 
 import io.lazuli.api.identity.UserApi;
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.terminal.CliException;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,11 @@
 package io.lazuli.cli.deployment;
 
-import io.lazuli.api.Endpoint;
 import io.lazuli.api.fabric.ConfigApi.EndingCommand;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.local.Processes;
@@ -104,9 +103,11 @@ public final class RemoveCommand extends CloudCommand {
     }
 
     private void confirm(AdminClient admin, Keyboard keyboard) {
-        List<Deployment.Role> roles = found(admin, DeploymentApi.SHOW).map(Deployment::roles).orElse(List.of());
+        OfDeployment deployment = new OfDeployment(name);
+        List<Deployment.Role> roles =
+                Lookup.found(() -> admin.call(DeploymentApi.SHOW, deployment)).map(Deployment::roles).orElse(List.of());
         // A cloud of an earlier release does not tell.
-        Optional<DeploymentApi.State> state = found(admin, DeploymentApi.STATE);
+        Optional<DeploymentApi.State> state = Lookup.found(() -> admin.call(DeploymentApi.STATE, deployment));
         List<String> losses = new ArrayList<>(losses(roles, state.map(DeploymentApi.State::stored)));
         state.map(DeploymentApi.State::volumes).filter(any -> purge)
                 .ifPresent(volumes -> volumes.forEach(volume -> losses.add("the volume " + volume + " with its snapshots")));
@@ -139,27 +140,9 @@ public final class RemoveCommand extends CloudCommand {
         return losses;
     }
 
-    private <R> Optional<R> found(AdminClient admin, Endpoint<OfDeployment, R> endpoint) {
-        try {
-            return Optional.of(admin.call(endpoint, new OfDeployment(name)));
-        } catch (AdminException e) {
-            if (e.status() != NOT_FOUND) {
-                throw e;
-            }
-            return Optional.empty();
-        }
-    }
-
     private boolean isThere(AdminClient admin) {
-        try {
-            admin.call(DeploymentApi.SHOW, new OfDeployment(name));
-            return true;
-        } catch (AdminException e) {
-            // A purge ends the grants on the deployment, which may be the caller's only ones.
-            if (e.status() == NOT_FOUND || (purge && e.status() == HttpURLConnection.HTTP_FORBIDDEN)) {
-                return false;
-            }
-            throw e;
-        }
+        // A purge ends the grants on the deployment, which may be the caller's only ones.
+        return Lookup.unless(e -> e.status() == NOT_FOUND || (purge && e.status() == HttpURLConnection.HTTP_FORBIDDEN),
+                () -> admin.call(DeploymentApi.SHOW, new OfDeployment(name))).isPresent();
     }
 }

@@ -78,7 +78,7 @@ public final class RestartCommand extends UpdateCommand {
                     address.deployment(), address.role(), change.requestId(), change.pauseAfter(), change.minReadySeconds(),
                     change.healthTimeoutSeconds()), () -> losses.print(console()));
         } catch (AdminException e) {
-            throw !e.code().equals("NotFound") ? e : new CliException(
+            throw !e.isUnknownRoute() ? e : new CliException(
                     "the cloud's version of Lazuli restarts only single instances; name one as NAME/ROLE/INDEX, or upgrade it");
         }
     }

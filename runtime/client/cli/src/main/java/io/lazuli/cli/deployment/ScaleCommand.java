@@ -10,7 +10,7 @@ import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.fabric.ScalingApi;
 import io.lazuli.api.fabric.ScalingApi.RuleKeys;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
@@ -124,12 +124,7 @@ public final class ScaleCommand extends CloudCommand {
     }
 
     private static Accepted send(AdminClient admin, ScalingApi.FollowRule request) {
-        try {
-            return patiently(() -> admin.call(ScalingApi.FOLLOW, request));
-        } catch (AdminException e) {
-            throw Overrides.isOfEarlierRelease(e)
-                    ? new CliException("the cloud's version of Lazuli knows no scale rules; upgrade it first") : e;
-        }
+        return Lookup.requireSupport("knows no scale rules", () -> patiently(() -> admin.call(ScalingApi.FOLLOW, request)));
     }
 
     /** The role has none if the last key that was set by hand has been taken back. */

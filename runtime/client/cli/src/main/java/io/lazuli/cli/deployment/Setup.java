@@ -14,6 +14,7 @@ import io.lazuli.api.identity.UserApi;
 import io.lazuli.api.project.ProjectApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.GlobalOptions;
 import io.lazuli.cli.command.ServiceCall;

@@ -10,6 +10,7 @@ import io.lazuli.api.monitor.StatusApi.Node;
 import io.lazuli.api.monitor.StatusApi.Status;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.net.client.Trust;
@@ -91,7 +92,8 @@ final class Contacts {
                         + "'lazuli status' and 'lazuli ps' show what this token sees", true);
             }
             Reply<Status> status = client.ask(StatusApi.STATUS);
-            return status.json().has("nodes") ? new Contact(client, status, members(client), "", false)
+            return status.json().has("nodes")
+                    ? new Contact(client, status, Lookup.ifSupported(() -> client.call(DiagnosisApi.MEMBERS)), "", false)
                     : Contact.failed(client, endpoint + " is no management API of Lazuli", false);
         } catch (AdminException e) {
             boolean refused = e.status() == UNAUTHORIZED || e.status() == FORBIDDEN;
@@ -104,17 +106,6 @@ final class Contacts {
     private static boolean hasInCloud(AccessApi.Identity caller, String... roles) {
         return caller.grants().stream()
                 .anyMatch(grant -> grant.scope().equals(Resource.CLOUD.toString()) && List.of(roles).contains(grant.role()));
-    }
-
-    private static Optional<Members> members(AdminClient client) {
-        try {
-            return Optional.of(client.call(DiagnosisApi.MEMBERS));
-        } catch (AdminException e) {
-            if (e.code().equals("NotFound")) {
-                return Optional.empty();
-            }
-            throw e;
-        }
     }
 
     /** Without the client's advice, which a finding gives better. */

@@ -71,7 +71,7 @@ public final class EntitiesCommand extends CloudCommand {
             return Optional.of(admin.ask(
                     EntityApi.STORED, new EntityApi.ReadStored(deployment, roleName, key, events ? SHOWN_EVENTS : 0, before)));
         } catch (AdminException e) {
-            boolean olderNode = e.code().equals("NotFound");
+            boolean olderNode = e.isUnknownRoute();
             if (events) {
                 throw olderNode ? new CliException("the node's release cannot show events; upgrade the cloud") : e;
             }

@@ -59,7 +59,7 @@ public final class RemoteShell {
         try (ShellConnection connection = open.apply(invocation)) {
             exit = new RemoteShell(connection, terminal, console).receiveUntilExit();
         } catch (AdminException e) {
-            throw !e.code().equals("NotFound") ? e
+            throw !e.isUnknownRoute() ? e
                     : new CliException("the cloud's version of Lazuli has no interactive commands; upgrade it first");
         } finally {
             terminal.ifPresent(LocalTerminal::close);

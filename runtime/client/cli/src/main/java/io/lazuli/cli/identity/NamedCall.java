@@ -3,8 +3,7 @@ package io.lazuli.cli.identity;
 import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.access.IsolationApi;
 import io.lazuli.api.identity.UserApi;
-import io.lazuli.cli.admin.AdminException;
-import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.admin.Lookup;
 import java.util.List;
 import picocli.CommandLine.Parameters;
 
@@ -52,13 +51,8 @@ abstract class NamedCall extends IdentityCall {
 
     /** A node of an earlier version would ignore a limit, and leave the way open. Such a node lacks this route too. */
     final void requireLimitsIf(boolean wanted) {
-        try {
-            if (wanted) {
-                adminOfCloud().call(IsolationApi.GAPS);
-            }
-        } catch (AdminException e) {
-            throw !e.code().equals("NotFound") ? e
-                    : new CliException("the cloud's version of Lazuli knows no such limit; upgrade it first");
+        if (wanted) {
+            Lookup.requireSupport("knows no such limit", () -> adminOfCloud().call(IsolationApi.GAPS));
         }
     }
 }

@@ -10,6 +10,7 @@ import io.lazuli.api.fleet.AuthorityApi;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.node.DrainNodeCommand;
 import io.lazuli.cli.node.NodeLosses;
@@ -210,13 +211,7 @@ public final class LeaveCommand extends InstallCommand {
 
     /** The cloud may have forgotten a node that an earlier run has stopped. */
     private static void callIfKnown(Supplier<?> request) {
-        try {
-            patiently(request);
-        } catch (AdminException e) {
-            if (!e.code().equals("NodeNotFound")) {
-                throw e;
-            }
-        }
+        Lookup.unless("NodeNotFound", () -> patiently(request));
     }
 
     private static List<StatusApi.Node> nodes(AdminClient admin, NodeLayout layout) {

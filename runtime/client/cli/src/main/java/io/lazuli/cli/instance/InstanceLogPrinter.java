@@ -4,9 +4,8 @@ import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.DeploymentApi.Instance;
 import io.lazuli.api.fabric.DeploymentApi.ListInstances;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.terminal.Console;
-import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,15 +40,7 @@ public final class InstanceLogPrinter {
 
     /** Whether the cloud knows where the log of this instance is, which need not run any more. */
     boolean hasLog(String instance) {
-        try {
-            page(instance, -1);
-            return true;
-        } catch (AdminException e) {
-            if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
-                throw e;
-            }
-            return false;
-        }
+        return Lookup.found(() -> page(instance, -1)).isPresent();
     }
 
     void skipWritten(String instance) {

@@ -7,7 +7,7 @@ import io.lazuli.api.fabric.JobApi.Job;
 import io.lazuli.api.fabric.JobApi.Run;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.admin.Patience;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.local.Processes;
@@ -23,8 +23,6 @@ import java.util.function.Supplier;
 
 /** The management API for jobs. Once the cloud has answered, requests are repeated while it gets over the death of a node. */
 public final class JobClient {
-
-    private static final int NOT_FOUND = 404;
 
     /** Jobs and runs as the API gives them. */
     record Listing(List<Reply<Job>> jobs, List<Reply<Run>> runs) {}
@@ -52,13 +50,7 @@ public final class JobClient {
     private Listing listExisting(List<String> deployments) {
         Listing all = new Listing(new ArrayList<>(), new ArrayList<>());
         for (String deployment : deployments) {
-            try {
-                addTo(all, deployment);
-            } catch (AdminException e) {
-                if (e.status() != NOT_FOUND) {
-                    throw e;
-                }
-            }
+            Lookup.found(() -> addTo(all, deployment));
         }
         return all;
     }

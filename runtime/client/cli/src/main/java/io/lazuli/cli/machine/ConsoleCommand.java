@@ -2,7 +2,7 @@ package io.lazuli.cli.machine;
 
 import io.lazuli.api.server.ServerApi;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.local.InstalledNode;
@@ -33,15 +33,10 @@ public final class ConsoleCommand extends CloudCommand {
 
     @Override
     public Integer call() {
-        Reply<ServerApi.Address> link;
-        try {
-            AdminClient admin = adminOfCloud();
-            link = options().installed().flatMap(InstalledNode::consoleOrigin).flatMap(origin -> linkAt(origin, admin))
-                    .orElseGet(() -> admin.ask(ServerApi.CONSOLE_LINK));
-        } catch (AdminException e) {
-            throw !e.code().equals("NotFound") ? e
-                    : new CliException("the cloud's version of Lazuli makes no such address; upgrade it first");
-        }
+        AdminClient admin = adminOfCloud();
+        Reply<ServerApi.Address> link = Lookup.requireSupport("makes no such address",
+                () -> options().installed().flatMap(InstalledNode::consoleOrigin).flatMap(origin -> linkAt(origin, admin))
+                        .orElseGet(() -> admin.ask(ServerApi.CONSOLE_LINK)));
         print(link, json, address -> Console.plain(address.url()));
         if (!noBrowser && !json && Keyboard.find().isPresent() && link.value().url().matches("https?://.*")) {
             open(link.value().url());

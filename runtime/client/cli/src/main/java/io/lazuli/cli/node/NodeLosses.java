@@ -4,10 +4,8 @@ import io.lazuli.api.cluster.NodeApi;
 import io.lazuli.api.cluster.NodeApi.Loss;
 import io.lazuli.api.cluster.NodeDisk;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
-import io.lazuli.cli.admin.Patience;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.local.Processes;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -29,14 +27,7 @@ public final class NodeLosses {
      */
     public static Optional<List<Loss>> ask(AdminClient admin, String node, Optional<NodeDisk> disk) {
         NodeApi.FindLosses request = new NodeApi.FindLosses(node, disk.orElse(null));
-        try {
-            return Optional.of(Patience.patiently(() -> admin.call(NodeApi.LOSSES, request)).losses());
-        } catch (AdminException e) {
-            if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+        return Lookup.find(admin, NodeApi.LOSSES, request).map(found -> found.losses());
     }
 
     /** Asks again while the node is about to save all that is named, for at most five minutes. Returns the last answer. */

@@ -6,13 +6,12 @@ import io.lazuli.api.fabric.DeploymentApi.ListInstances;
 import io.lazuli.api.volume.VolumeApi;
 import io.lazuli.api.volume.VolumeApi.Summary;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.admin.Patience;
 import io.lazuli.cli.job.JobClient;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
-import java.net.HttpURLConnection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -110,13 +109,6 @@ public final class VolumeMoves {
 
     /** The volumes of all projects. A cloud of an earlier version has none. */
     public List<Summary> ofCloud() {
-        try {
-            return Patience.patiently(() -> admin.call(VolumeApi.LIST, new VolumeApi.ListVolumes(null))).volumes();
-        } catch (AdminException e) {
-            if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
-                throw e;
-            }
-            return List.of();
-        }
+        return Lookup.find(admin, VolumeApi.LIST, new VolumeApi.ListVolumes(null)).map(all -> all.volumes()).orElse(List.of());
     }
 }

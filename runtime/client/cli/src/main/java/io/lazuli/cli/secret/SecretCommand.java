@@ -1,11 +1,10 @@
 package io.lazuli.cli.secret;
 
-import static io.lazuli.cli.admin.Patience.patiently;
-
 import io.lazuli.api.ApiException;
 import io.lazuli.api.secret.SecretApi;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
+import io.lazuli.cli.admin.Patience;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
@@ -13,7 +12,6 @@ import io.lazuli.cli.deployment.UpdateWatch;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.Table;
-import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,12 +30,7 @@ import picocli.CommandLine.Parameters;
 public final class SecretCommand {
 
     private static <R> R asking(Supplier<R> request) {
-        try {
-            return request.get();
-        } catch (AdminException e) {
-            throw e.code().equals("NotFound")
-                    ? new CliException("the cloud's version of Lazuli has no secrets; upgrade it first") : e;
-        }
+        return Lookup.requireSupport("has no secrets", request);
     }
 
     private static String checked(String name) {
@@ -80,7 +73,7 @@ public final class SecretCommand {
             SecretApi.SetValue request = new SecretApi.SetValue(
                     checked(name), new SecretApi.Value(SecretInput.read(file, "Value of " + name, keepsLineEnd)));
             AdminClient admin = admin();
-            Reply<SecretApi.Stored> reply = asking(() -> store(admin, request));
+            Reply<SecretApi.Stored> reply = asking(() -> Patience.ifReachable(() -> admin.ask(SecretApi.SET, request)));
             SecretApi.Stored stored = reply.value();
             print(reply, json, any -> (stored.changed() ? "Stored " + name + " as" : name + " has this value already, as")
                     + " version " + stored.version() + ", in project " + stored.project() + ".");
@@ -95,18 +88,6 @@ public final class SecretCommand {
             }
             follow(admin, stored.rolls());
             return 0;
-        }
-
-        /** Waits for a cloud that is getting over the loss of a node, but not for one that is not there. */
-        private static Reply<SecretApi.Stored> store(AdminClient admin, SecretApi.SetValue request) {
-            try {
-                return admin.ask(SecretApi.SET, request);
-            } catch (AdminException e) {
-                if (e.status() != HttpURLConnection.HTTP_UNAVAILABLE) {
-                    throw e;
-                }
-                return patiently(() -> admin.ask(SecretApi.SET, request));
-            }
         }
 
         private void follow(AdminClient admin, List<SecretApi.Roll> rolls) {

@@ -8,7 +8,7 @@ import io.lazuli.api.fleet.SettingsApi.CloudSetting;
 import io.lazuli.api.fleet.SettingsApi.CloudSettings;
 import io.lazuli.api.fleet.SettingsApi.SettingsChange;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.secret.SecretInput;
 import io.lazuli.cli.terminal.CliException;
@@ -48,13 +48,7 @@ public final class SettingsCommand extends CloudCommand {
         @Override
         public final Integer call() {
             AdminClient admin = adminOfCloud();
-            CloudSettings kept;
-            try {
-                kept = send(admin);
-            } catch (AdminException e) {
-                throw !e.code().equals("NotFound") ? e
-                        : new CliException("the cloud's version of Lazuli keeps no settings; upgrade it first");
-            }
+            CloudSettings kept = Lookup.requireSupport("keeps no settings", () -> send(admin));
             if (json) {
                 printJson(ApiJson.read(ApiJson.write(SettingsSurvey.ask(admin, kept)), JsonNode.class));
             } else {

@@ -1,7 +1,7 @@
 package io.lazuli.cli.volume;
 
 import io.lazuli.api.volume.VolumeApi;
-import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
@@ -80,15 +80,9 @@ final class PutFiles extends OneVolume {
             return false;
         }
         VolumeApi.Snapshot newest = show(volume).value().volume().newest();
-        try {
-            return newest == null || !client().call(VolumeApi.BROWSE, browse(volume, newest.number(), path, null, 1))
-                    .type().equals("directory");
-        } catch (AdminException e) {
-            if (!e.code().equals("PathNotFound")) {
-                throw e;
-            }
-            return true;
-        }
+        return newest == null || Lookup.unless("PathNotFound",
+                () -> client().call(VolumeApi.BROWSE, browse(volume, newest.number(), path, null, 1)))
+                .filter(found -> found.type().equals("directory")).isEmpty();
     }
 
     private boolean isRepeatable() {
