@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.cli.CliServices;
 import io.lazuli.cli.command.CliService;
-import io.lazuli.cli.diagnosis.Check;
 import io.lazuli.cli.diagnosis.CloudProbe;
 import io.lazuli.cli.diagnosis.ServiceCheck;
 import io.lazuli.database.catalog.Catalog;
@@ -133,12 +132,7 @@ class RunningServicesTest {
 
     @Test
     void aCheckThatFailsIsReportedAndStopsNoOther(@TempDir Path home) {
-        ServiceCheck<?> failing = new ToyCli.MottoRules() {
-            @Override
-            public Check check() {
-                return new Check("riddles");
-            }
-
+        ServiceCheck<?> failing = new ToyCli.MottoRules("riddles") {
             @Override
             public Long gather(CloudProbe probe) {
                 return probe.ask("riddles", Long.class);
@@ -147,7 +141,7 @@ class RunningServicesTest {
         JsonNode diagnosis = runWith(new CliService() {
             @Override
             public List<ServiceCheck<?>> checks() {
-                return List.of(failing, new ToyCli.MottoRules());
+                return List.of(failing, new ToyCli.MottoRules("mottos"));
             }
         }, home, "doctor", "--json").json();
 

@@ -28,7 +28,7 @@ final class ToyCli implements CliService {
 
     @Override
     public List<ServiceCheck<?>> checks() {
-        return List.of(new MottoRules());
+        return List.of(new MottoRules("mottos"));
     }
 
     @Command(name = "motto", description = "Sets the motto of an account.")
@@ -47,16 +47,10 @@ final class ToyCli implements CliService {
         }
     }
 
-    static class MottoRules implements ServiceCheck<Long> {
+    static class MottoRules extends ServiceCheck<Long> {
 
-        @Override
-        public Check check() {
-            return new Check("mottos");
-        }
-
-        @Override
-        public int formatLevel() {
-            return FormatLevel.FIRST;
+        MottoRules(String checkName) {
+            super(new Check(checkName), FormatLevel.FIRST);
         }
 
         @Override

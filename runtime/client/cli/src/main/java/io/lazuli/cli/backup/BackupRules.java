@@ -10,18 +10,12 @@ import io.lazuli.cli.diagnosis.ServiceCheck;
 import io.lazuli.kernel.FormatLevel;
 
 /** The doctor's check of backups. It gives only notes, also with {@code --strict}: scripts rely on the exit code. */
-final class BackupRules implements ServiceCheck<Health> {
+final class BackupRules extends ServiceCheck<Health> {
 
     private static final Check BACKUPS = new Check("backups");
 
-    @Override
-    public Check check() {
-        return BACKUPS;
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.ACCOUNTS;
+    BackupRules() {
+        super(BACKUPS, FormatLevel.ACCOUNTS);
     }
 
     @Override

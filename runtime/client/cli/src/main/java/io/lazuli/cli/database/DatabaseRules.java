@@ -15,20 +15,14 @@ import io.lazuli.kernel.FormatLevel;
 import java.util.List;
 
 /** Databases that do not serve or lack copies, and nodes that cannot hold one. A cloud without databases gets no line. */
-final class DatabaseRules implements ServiceCheck<DatabaseFacts> {
+final class DatabaseRules extends ServiceCheck<DatabaseFacts> {
 
     private static final Check CHECK = new Check("databases");
     /** With fewer, the loss of one node stops a database. */
     private static final int SAFE_COPIES = 3;
 
-    @Override
-    public Check check() {
-        return CHECK;
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.DATABASES;
+    DatabaseRules() {
+        super(CHECK, FormatLevel.DATABASES);
     }
 
     @Override

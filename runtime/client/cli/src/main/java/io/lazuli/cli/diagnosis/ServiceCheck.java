@@ -7,29 +7,41 @@ import io.lazuli.api.monitor.TroubleApi.Trouble;
  *
  * @param <F> its facts
  */
-public interface ServiceCheck<F> {
+public abstract class ServiceCheck<F> {
 
-    Check check();
+    private final Check check;
+    private final int formatLevel;
 
-    /** The check is skipped unless all nodes that answer understand this format level. */
-    int formatLevel();
+    /** @param formatLevel the check is skipped unless all nodes that answer understand it */
+    protected ServiceCheck(Check check, int formatLevel) {
+        this.check = check;
+        this.formatLevel = formatLevel;
+    }
+
+    public final Check check() {
+        return check;
+    }
+
+    public final int formatLevel() {
+        return formatLevel;
+    }
 
     /**
      * Asks the cloud, and judges nothing. The doctor reports an {@code AdminException} or {@code CliException} as the reason why
      * this was not checked.
      */
-    F gather(CloudProbe cloud);
+    public abstract F gather(CloudProbe cloud);
 
     /** A pure function: it reads no clock, file or network. */
-    void judge(F facts, Diagnosis diagnosis);
+    public abstract void judge(F facts, Diagnosis diagnosis);
 
     /** The check that is reported as not checked if {@link #gather} fails: this one, or an earlier one that it extends. */
-    default Check failsAs() {
+    public Check failsAs() {
         return check();
     }
 
     /** Whether its findings cover this trouble, which the check {@code work} then leaves out. */
-    default boolean explains(Trouble trouble) {
+    public boolean explains(Trouble trouble) {
         return false;
     }
 }

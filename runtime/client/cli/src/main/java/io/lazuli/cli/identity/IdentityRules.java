@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** What keeps people from signing in, or exposes their passwords. A cloud without users, clients and providers gets no line. */
-public final class IdentityRules implements ServiceCheck<IdentityRules.IssuerFacts> {
+public final class IdentityRules extends ServiceCheck<IdentityRules.IssuerFacts> {
 
     public static final Check CHECK = new Check("identities");
     private static final Pattern LOOPBACK =
@@ -31,14 +31,8 @@ public final class IdentityRules implements ServiceCheck<IdentityRules.IssuerFac
      */
     public record IssuerFacts(String url, boolean inUse, List<IssuerApi.Provider> providers, List<ProbedNode> nodes) {}
 
-    @Override
-    public Check check() {
-        return CHECK;
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.IDENTITIES;
+    public IdentityRules() {
+        super(CHECK, FormatLevel.IDENTITIES);
     }
 
     @Override

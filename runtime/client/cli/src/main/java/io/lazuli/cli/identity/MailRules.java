@@ -11,23 +11,17 @@ import io.lazuli.cli.diagnosis.Words;
 import io.lazuli.kernel.FormatLevel;
 
 /** What keeps invitations and resets from their readers. It sends nothing. A cloud without a mail server gets no line. */
-final class MailRules implements ServiceCheck<MailApi.MailStatus> {
+final class MailRules extends ServiceCheck<MailApi.MailStatus> {
 
     private static final Check CHECK = new Check("mail");
 
-    @Override
-    public Check check() {
-        return CHECK;
+    MailRules() {
+        super(CHECK, FormatLevel.ACCOUNTS);
     }
 
     @Override
     public Check failsAs() {
         return IdentityRules.CHECK;
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.ACCOUNTS;
     }
 
     @Override

@@ -10,21 +10,15 @@ import io.lazuli.cli.diagnosis.Words;
 import io.lazuli.kernel.FormatLevel;
 
 /** Finds users whom another address of the issuer has shut out. */
-final class PasskeyRules implements ServiceCheck<PolicyApi.Policy> {
+final class PasskeyRules extends ServiceCheck<PolicyApi.Policy> {
 
-    @Override
-    public Check check() {
-        return new Check("passkeys");
+    PasskeyRules() {
+        super(new Check("passkeys"), FormatLevel.ACCOUNTS);
     }
 
     @Override
     public Check failsAs() {
         return IdentityRules.CHECK;
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.ACCOUNTS;
     }
 
     @Override

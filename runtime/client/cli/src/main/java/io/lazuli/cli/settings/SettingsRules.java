@@ -10,16 +10,10 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.SharedSetting;
 
 /** Names nodes whose own file overrides a setting of the cloud. A node that needs a restart warns by itself. */
-final class SettingsRules implements ServiceCheck<SettingsSurvey> {
+final class SettingsRules extends ServiceCheck<SettingsSurvey> {
 
-    @Override
-    public Check check() {
-        return Check.CONFIGURATION;
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.FLEET;
+    SettingsRules() {
+        super(Check.CONFIGURATION, FormatLevel.FLEET);
     }
 
     @Override

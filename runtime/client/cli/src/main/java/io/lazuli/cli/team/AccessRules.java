@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Tokens that end, and rights that reach further than they seem to. A cloud without projects and grants gets no line. */
-final class AccessRules implements ServiceCheck<AccessRules.AccessFacts> {
+final class AccessRules extends ServiceCheck<AccessRules.AccessFacts> {
 
     private static final long ENDS_SOON_MILLIS = Duration.ofDays(7).toMillis();
     /** A token that was made for a few days is meant to end. */
@@ -33,14 +33,8 @@ final class AccessRules implements ServiceCheck<AccessRules.AccessFacts> {
     record AccessFacts(List<ProjectApi.Project> projects, List<AccessApi.Token> tokens, List<AccessApi.Grant> grants,
             boolean byLoopback, long nowMillis) {}
 
-    @Override
-    public Check check() {
-        return Check.ACCESS;
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.TEAMS;
+    AccessRules() {
+        super(Check.ACCESS, FormatLevel.TEAMS);
     }
 
     @Override

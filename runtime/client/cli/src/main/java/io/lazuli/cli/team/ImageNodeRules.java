@@ -10,19 +10,13 @@ import io.lazuli.cli.diagnosis.Words;
 import io.lazuli.kernel.FormatLevel;
 
 /** What nodes lack for images. Missing subordinate ids are only a note, because many images need none. */
-final class ImageNodeRules implements ServiceCheck<ImageNodes> {
+final class ImageNodeRules extends ServiceCheck<ImageNodes> {
 
     private static final Check CHECK = new Check("image-nodes");
     private static final String MANUAL = "; see operate/image-nodes.md in the manual";
 
-    @Override
-    public Check check() {
-        return CHECK;
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.IMAGES;
+    ImageNodeRules() {
+        super(CHECK, FormatLevel.IMAGES);
     }
 
     @Override

@@ -11,18 +11,12 @@ import io.lazuli.cli.diagnosis.Words;
 import io.lazuli.kernel.FormatLevel;
 
 /** The networks of projects. The shared network is a note also with {@code --strict}, because it is an owner's choice. */
-final class NetworkRules implements ServiceCheck<NetworkApi.Examined> {
+final class NetworkRules extends ServiceCheck<NetworkApi.Examined> {
 
     private static final Check NETWORKS = new Check("networks");
 
-    @Override
-    public Check check() {
-        return NETWORKS;
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.NETWORKS;
+    NetworkRules() {
+        super(NETWORKS, FormatLevel.NETWORKS);
     }
 
     @Override

@@ -12,16 +12,10 @@ import io.lazuli.kernel.FormatLevel;
 import java.util.List;
 
 /** Names the deployments in maintenance. They look healthy otherwise, so it is easily forgotten. */
-final class MaintenanceRules implements ServiceCheck<List<String>> {
+final class MaintenanceRules extends ServiceCheck<List<String>> {
 
-    @Override
-    public Check check() {
-        return new Check("maintenance");
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.GATEWAY;
+    MaintenanceRules() {
+        super(new Check("maintenance"), FormatLevel.GATEWAY);
     }
 
     @Override

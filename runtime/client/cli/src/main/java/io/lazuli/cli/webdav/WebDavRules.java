@@ -11,25 +11,19 @@ import io.lazuli.cli.identity.IdentityRules.IssuerFacts;
 import io.lazuli.kernel.FormatLevel;
 
 /** What keeps devices from mounting containers. A cloud without device passwords gets no line. */
-final class WebDavRules implements ServiceCheck<DeviceApi.WebDav> {
+final class WebDavRules extends ServiceCheck<DeviceApi.WebDav> {
 
     private static final Check CHECK = new Check("webdav");
     private static final DeviceApi.WebDav UNUSED = new DeviceApi.WebDav("", "", false);
+
+    WebDavRules() {
+        super(CHECK, FormatLevel.SYNC);
+    }
 
     /** The identity service answers for the device passwords. */
     @Override
     public Check failsAs() {
         return IdentityRules.CHECK;
-    }
-
-    @Override
-    public Check check() {
-        return CHECK;
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.SYNC;
     }
 
     @Override

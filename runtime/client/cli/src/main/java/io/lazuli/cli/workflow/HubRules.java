@@ -14,19 +14,13 @@ import io.lazuli.kernel.FormatLevel;
 import java.util.stream.Collectors;
 
 /** Workflows and durable entities that do not go on, or soon will not. A cloud without hubs gets no line. */
-final class HubRules implements ServiceCheck<HubFacts> {
+final class HubRules extends ServiceCheck<HubFacts> {
 
     private static final Check CHECK = new Check("workflows");
     private static final int MIB_SHIFT = 20;
 
-    @Override
-    public Check check() {
-        return CHECK;
-    }
-
-    @Override
-    public int formatLevel() {
-        return FormatLevel.WORKFLOWS;
+    HubRules() {
+        super(CHECK, FormatLevel.WORKFLOWS);
     }
 
     @Override
