@@ -1,6 +1,6 @@
 package io.lazuli.fabric.packages;
 
-import io.lazuli.host.site.ZipSource;
+import io.lazuli.packing.ZipSource;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

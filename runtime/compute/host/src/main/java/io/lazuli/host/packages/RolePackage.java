@@ -2,7 +2,6 @@ package io.lazuli.host.packages;
 
 import com.sun.net.httpserver.HttpHandler;
 import io.lazuli.host.site.PackagePages;
-import io.lazuli.host.site.ZipSource;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.packing.JavaArchive;
 import io.lazuli.packing.NodeProject;
@@ -11,6 +10,7 @@ import io.lazuli.packing.PackingException;
 import io.lazuli.packing.ProcfileRules;
 import io.lazuli.packing.RoleFinder;
 import io.lazuli.packing.Tree;
+import io.lazuli.packing.ZipSource;
 import io.lazuli.packing.image.ImageLock;
 import io.lazuli.packing.input.ListingPool;
 import io.lazuli.role.ActorRole;

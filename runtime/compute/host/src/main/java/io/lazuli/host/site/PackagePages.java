@@ -2,6 +2,8 @@ package io.lazuli.host.site;
 
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.PageKeys;
+import io.lazuli.packing.ZipIndex;
+import io.lazuli.packing.ZipSource;
 import io.lazuli.spec.packages.PageContent;
 import io.lazuli.spec.packages.PathKind;
 import io.lazuli.spec.role.PageFile;

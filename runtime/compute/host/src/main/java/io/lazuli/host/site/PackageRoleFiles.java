@@ -1,6 +1,8 @@
 package io.lazuli.host.site;
 
 import io.lazuli.packing.RoleFinder;
+import io.lazuli.packing.ZipIndex;
+import io.lazuli.packing.ZipSource;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;

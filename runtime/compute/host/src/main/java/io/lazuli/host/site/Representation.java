@@ -1,5 +1,6 @@
 package io.lazuli.host.site;
 
+import io.lazuli.packing.ZipIndex;
 import io.lazuli.spec.web.AcceptEncoding;
 import java.io.EOFException;
 import java.io.IOException;

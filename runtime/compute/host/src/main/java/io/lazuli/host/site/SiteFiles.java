@@ -1,5 +1,6 @@
 package io.lazuli.host.site;
 
+import io.lazuli.packing.ZipIndex;
 import io.lazuli.spec.role.WebOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

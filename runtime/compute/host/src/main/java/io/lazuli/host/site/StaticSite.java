@@ -3,6 +3,7 @@ package io.lazuli.host.site;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import io.lazuli.packing.ZipIndex;
 import io.lazuli.spec.role.Route;
 import io.lazuli.spec.role.WebOptions;
 import java.io.IOException;

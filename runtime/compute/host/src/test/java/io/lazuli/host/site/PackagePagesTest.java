@@ -13,6 +13,7 @@ import io.lazuli.packing.Packer;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.PageKeys;
 import io.lazuli.packing.SourceFolder;
+import io.lazuli.packing.ZipSource;
 import io.lazuli.spec.conf.InvalidPackageException;
 import io.lazuli.spec.packages.PageContent;
 import io.lazuli.spec.role.PageFile;

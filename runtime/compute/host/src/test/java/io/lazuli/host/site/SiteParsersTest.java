@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.packing.ZipIndex;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;

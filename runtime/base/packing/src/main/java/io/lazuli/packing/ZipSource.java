@@ -1,4 +1,4 @@
-package io.lazuli.host.site;
+package io.lazuli.packing;
 
 import java.io.FileInputStream;
 import java.io.IOException;
