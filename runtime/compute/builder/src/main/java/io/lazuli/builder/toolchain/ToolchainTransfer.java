@@ -12,7 +12,7 @@ import io.lazuli.api.backup.RestoreOptions;
 import io.lazuli.api.backup.TransferJson;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.service.backup.FrozenRows;
-import io.lazuli.service.backup.ItemTransfer;
+import io.lazuli.service.backup.PropertiesTransfer;
 import io.lazuli.service.documents.StoredDocuments;
 import io.lazuli.service.keys.KeyringException;
 import java.util.List;
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * The toolchains and mirrors, as one item without entries. The mirrors' credentials are its secrets. A restore adds to the lists,
  * and replaces an entry only on request.
  */
-record ToolchainTransfer(ToolchainCatalog catalog, Runnable requireLevel) implements ItemTransfer {
+record ToolchainTransfer(ToolchainCatalog catalog, Runnable requireLevel) implements PropertiesTransfer {
 
     private static final Logger LOG = LoggerFactory.getLogger(ToolchainTransfer.class);
     private static final String NAME = "list";
@@ -71,27 +71,11 @@ record ToolchainTransfer(ToolchainCatalog catalog, Runnable requireLevel) implem
     }
 
     @Override
-    public Page<Entry> entries(FrozenRows rows, Item item, String cursor) {
-        return Page.last(List.of());
-    }
-
-    @Override
-    public boolean exists(Item item) {
-        return false;
-    }
-
-    @Override
     public void check(Item item, RestoreOptions options) {
         restoring(() -> {
             restored(Blocking.await(catalog.toolchains()), item, options);
             mirrorsOf(item);
         });
-    }
-
-    @Override
-    public String begin(Item item, RestoreOptions options) {
-        check(item, options);
-        return NAME;
     }
 
     @Override
@@ -130,7 +114,4 @@ record ToolchainTransfer(ToolchainCatalog catalog, Runnable requireLevel) implem
             throw new BackupException(e.status() == 503 ? Reason.BUSY : Reason.FAILED, e.getMessage(), e);
         }
     }
-
-    @Override
-    public void abort(String handle) {}
 }

@@ -12,14 +12,14 @@ import io.lazuli.api.backup.TransferJson;
 import io.lazuli.api.image.RegistryApi;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.service.backup.FrozenRows;
-import io.lazuli.service.backup.ItemTransfer;
+import io.lazuli.service.backup.PropertiesTransfer;
 import io.lazuli.service.documents.Documents;
 import io.lazuli.service.documents.StoredDocuments;
 import java.util.List;
 import java.util.Optional;
 
 /** The list of registries, as one item without entries. A restore adds to the list, and replaces an entry only on request. */
-record RegistryTransfer(Documents documents, Runnable requireLevel) implements ItemTransfer {
+record RegistryTransfer(Documents documents, Runnable requireLevel) implements PropertiesTransfer {
 
     private static final String NAME = "list";
 
@@ -39,24 +39,8 @@ record RegistryTransfer(Documents documents, Runnable requireLevel) implements I
     }
 
     @Override
-    public Page<Entry> entries(FrozenRows rows, Item item, String cursor) {
-        return Page.last(List.of());
-    }
-
-    @Override
-    public boolean exists(Item item) {
-        return false;
-    }
-
-    @Override
     public void check(Item item, RestoreOptions options) {
         restored(Blocking.await(documents.read(RegistryList.DOCUMENT)), item, options);
-    }
-
-    @Override
-    public String begin(Item item, RestoreOptions options) {
-        check(item, options);
-        return NAME;
     }
 
     @Override
@@ -86,7 +70,4 @@ record RegistryTransfer(Documents documents, Runnable requireLevel) implements I
         }
         return list.document();
     }
-
-    @Override
-    public void abort(String handle) {}
 }

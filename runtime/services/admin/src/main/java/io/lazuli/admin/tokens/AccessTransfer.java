@@ -6,7 +6,6 @@ import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.Resource;
 import io.lazuli.api.backup.BackupException;
-import io.lazuli.api.backup.Entry;
 import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.backup.Page;
@@ -15,7 +14,7 @@ import io.lazuli.api.backup.TransferJson;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.backup.FrozenRows;
-import io.lazuli.service.backup.ItemTransfer;
+import io.lazuli.service.backup.PropertiesTransfer;
 import io.lazuli.service.documents.StoredDocuments;
 import io.lazuli.service.projects.Project;
 import io.lazuli.service.projects.Projects;
@@ -27,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The table of access as one item of a backup. A restore merges it into the cloud's, so it is never a conflict. */
-final class AccessTransfer implements ItemTransfer {
+final class AccessTransfer implements PropertiesTransfer {
 
     private static final String NAME = "tokens";
     /** The property that tells when each project was created. */
@@ -61,16 +60,6 @@ final class AccessTransfer implements ItemTransfer {
     }
 
     @Override
-    public Page<Entry> entries(FrozenRows rows, Item item, String cursor) {
-        return Page.last(List.of());
-    }
-
-    @Override
-    public boolean exists(Item item) {
-        return false;
-    }
-
-    @Override
     public void check(Item item, RestoreOptions options) {
         if (!store.isWritable()) {
             throw new BackupException(BackupException.Reason.FAILED,
@@ -84,9 +73,6 @@ final class AccessTransfer implements ItemTransfer {
     }
 
     @Override
-    public void write(String handle, List<Entry> entries) {}
-
-    @Override
     public void finish(String handle, Item item, RestoreOptions options) {
         AccessTable backup = withoutMissingScopes(item.properties(), Blocking.await(projects.list()),
                 resource -> Blocking.await(projects.of(resource)));
@@ -97,9 +83,6 @@ final class AccessTransfer implements ItemTransfer {
                     "the tokens cannot be restored: " + e.getMessage(), e);
         }
     }
-
-    @Override
-    public void abort(String handle) {}
 
     /**
      * A grant on what was not restored would hold for whoever has that name, or takes it next.

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.backup.BackupException;
-import io.lazuli.api.backup.Entry;
 import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.backup.Page;
@@ -15,7 +14,7 @@ import io.lazuli.database.model.Definition;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.service.backup.FrozenRows;
-import io.lazuli.service.backup.ItemTransfer;
+import io.lazuli.service.backup.PropertiesTransfer;
 import io.lazuli.service.documents.StoredDocuments;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +24,7 @@ import java.util.stream.Stream;
  * The report catalog of a database as one item, whose properties are its stored form. A restore merges it, so it is never a
  * conflict.
  */
-record ReportTransfer(ReportStore reportStore, Clock clock) implements ItemTransfer {
+record ReportTransfer(ReportStore reportStore, Clock clock) implements PropertiesTransfer {
 
     @Override
     public boolean isInUse(FrozenRows rows) {
@@ -51,16 +50,6 @@ record ReportTransfer(ReportStore reportStore, Clock clock) implements ItemTrans
     }
 
     @Override
-    public Page<Entry> entries(FrozenRows rows, Item item, String cursor) {
-        return Page.last(List.of());
-    }
-
-    @Override
-    public boolean exists(Item item) {
-        return false;
-    }
-
-    @Override
     public void check(Item item, RestoreOptions options) {
         explained(() -> {
             reportStore.requireLevel();
@@ -75,9 +64,6 @@ record ReportTransfer(ReportStore reportStore, Clock clock) implements ItemTrans
     }
 
     @Override
-    public void write(String handle, List<Entry> entries) {}
-
-    @Override
     public void finish(String handle, Item item, RestoreOptions options) {
         ReportCatalog backup = backupIn(item);
         ReportCatalog seen =
@@ -86,9 +72,6 @@ record ReportTransfer(ReportStore reportStore, Clock clock) implements ItemTrans
                         + item.properties().path("database").asText())));
         explained(() -> reportStore.change(seen, catalog -> catalog.merged(backup, options.replace()).checked()));
     }
-
-    @Override
-    public void abort(String handle) {}
 
     /** A database that gets a new name gets no schedules, because they would write into the folders of the original. */
     private ReportCatalog backupIn(Item item) {

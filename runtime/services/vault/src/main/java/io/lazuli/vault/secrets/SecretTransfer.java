@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.backup.BackupException;
-import io.lazuli.api.backup.Entry;
 import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.backup.Page;
@@ -15,7 +14,7 @@ import io.lazuli.api.secret.SecretApi;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.service.backup.FrozenRows;
-import io.lazuli.service.backup.ItemTransfer;
+import io.lazuli.service.backup.PropertiesTransfer;
 import io.lazuli.vault.secrets.SecretIndex.Version;
 import java.time.Instant;
 import java.util.Comparator;
@@ -28,7 +27,7 @@ import java.util.function.Predicate;
  * One item for each secret, named {@code PROJECT/NAME}. The values are opened and go into the item's secrets, so a restore needs
  * the backup's passphrase and not the master key.
  */
-record SecretTransfer(SecretWriter writer, Predicate<String> projectExists, Clock clock) implements ItemTransfer {
+record SecretTransfer(SecretWriter writer, Predicate<String> projectExists, Clock clock) implements PropertiesTransfer {
 
     private static final int PAGE_SECRETS = 4;
 
@@ -70,24 +69,11 @@ record SecretTransfer(SecretWriter writer, Predicate<String> projectExists, Cloc
         return new SecretWriter(new SecretRows(rows.store(), writer.rows().keyring(), writer.rows().executor()));
     }
 
-    @Override
-    public Page<Entry> entries(FrozenRows rows, Item item, String cursor) {
-        return Page.last(List.of());
-    }
-
     /** A secret without a value is not in the way. */
     @Override
     public boolean exists(Item item) {
         return Blocking.await(writer.rows().newest(projectOf(item.name()), nameOf(item.name()))).isPresent();
     }
-
-    @Override
-    public String begin(Item item, RestoreOptions options) {
-        return item.name();
-    }
-
-    @Override
-    public void write(String handle, List<Entry> entries) {}
 
     @Override
     public void finish(String handle, Item item, RestoreOptions options) {
@@ -116,9 +102,6 @@ record SecretTransfer(SecretWriter writer, Predicate<String> projectExists, Cloc
         }
         return values;
     }
-
-    @Override
-    public void abort(String handle) {}
 
     private static String projectOf(String item) {
         return item.substring(0, item.indexOf('/'));

@@ -15,14 +15,14 @@ import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.fabric.project.RuleList;
 import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.service.backup.FrozenRows;
-import io.lazuli.service.backup.ItemTransfer;
+import io.lazuli.service.backup.PropertiesTransfer;
 import java.util.List;
 
 /**
  * The public ports and the closed list, as one item without entries. A restore adds to both lists, because code that the backup
  * does not know may depend on what they have.
  */
-record CloudNetworkTransfer(CloudProjects projects, NetworkSupport support) implements ItemTransfer {
+record CloudNetworkTransfer(CloudProjects projects, NetworkSupport support) implements PropertiesTransfer {
 
     private static final String NAME = "rules";
 
@@ -38,24 +38,8 @@ record CloudNetworkTransfer(CloudProjects projects, NetworkSupport support) impl
     }
 
     @Override
-    public Page<Entry> entries(FrozenRows rows, Item item, String cursor) {
-        return Page.last(List.of());
-    }
-
-    @Override
-    public boolean exists(Item item) {
-        return false;
-    }
-
-    @Override
     public void check(Item item, RestoreOptions options) {
         FabricCalls.await(support.requireLevel().thenCompose(reached -> projects.table()).thenApply(now -> restored(now, item)));
-    }
-
-    @Override
-    public String begin(Item item, RestoreOptions options) {
-        check(item, options);
-        return NAME;
     }
 
     @Override
@@ -75,7 +59,4 @@ record CloudNetworkTransfer(CloudProjects projects, NetworkSupport support) impl
         return table.withNetwork(new CloudNetwork(RuleList.with(table.network().publicPorts(), saved.publicPorts()),
                 RuleList.with(table.network().closed(), saved.closed())));
     }
-
-    @Override
-    public void abort(String handle) {}
 }

@@ -19,7 +19,7 @@ import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.fabric.project.WildcardRules;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.backup.FrozenRows;
-import io.lazuli.service.backup.ItemTransfer;
+import io.lazuli.service.backup.PropertiesTransfer;
 import io.lazuli.service.network.ProjectNetwork;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** Projects, each an item without entries. The default project has one only if it was changed. */
-record ProjectTransfer(CloudProjects projects, ProjectChanges changes, WildcardGrants wildcards) implements ItemTransfer {
+record ProjectTransfer(CloudProjects projects, ProjectChanges changes, WildcardGrants wildcards) implements PropertiesTransfer {
 
     private static final int PAGE_PROJECTS = 100;
     /** An earlier version needs this property. It refuses an item that has it under the other name, and so drops no quota. */
@@ -61,11 +61,6 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes, WildcardG
 
     private static List<ProjectEntry> stored(FrozenRows rows) {
         return StoredProjects.frozen(rows).listed().stream().filter(entry -> !entry.equals(ProjectEntry.DEFAULT)).toList();
-    }
-
-    @Override
-    public Page<Entry> entries(FrozenRows rows, Item item, String cursor) {
-        return Page.last(List.of());
     }
 
     /** A project that is still to get the saved limits counts as absent, so that a restore does not skip it. */
@@ -108,12 +103,6 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes, WildcardG
             throw new BackupException(Reason.FAILED, "project '" + saved.name() + "' needs the account '" + account
                     + "', which project '" + owner.get() + "' has here; delete that account first");
         }
-    }
-
-    @Override
-    public String begin(Item item, RestoreOptions options) {
-        check(item, options);
-        return item.name();
     }
 
     @Override
@@ -172,9 +161,6 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes, WildcardG
                 .withRules(rules(entry.rules(), saved.rules())).granted(saved.wildcards()).withStorage(saved.storage())
                 .withPublicPorts(RuleList.with(entry.publicPorts(), saved.publicPorts()));
     }
-
-    @Override
-    public void abort(String handle) {}
 
     static ProjectEntry entry(Item item) {
         ObjectNode json = item.properties().deepCopy();
