@@ -52,7 +52,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Invites machines, and admits them. */
-record Admissions(ServiceContext node, RegistryStore store, RandomGenerator random) implements AuthorityRoutes.Joins {
+record Admissions(ServiceContext node, CaStateStore store, RandomGenerator random) implements AuthorityRoutes.Joins {
 
     private static final List<String> DUTIES = List.of(MemberFacts.STORAGE, MemberFacts.COMPUTE, MemberFacts.EDGE);
     private static final Pattern FAULT_DOMAIN = Pattern.compile("\\P{C}{0,63}");
@@ -97,19 +97,19 @@ record Admissions(ServiceContext node, RegistryStore store, RandomGenerator rand
         return describe(store.update(stored -> stored.revokeInvitation(id)));
     }
 
-    private NodeInvitations describe(Registry registry) {
-        return new NodeInvitations(registry.invitations().stream().map(one -> one.describe(nowMillis())).toList());
+    private NodeInvitations describe(CaState state) {
+        return new NodeInvitations(state.invitations().stream().map(one -> one.describe(nowMillis())).toList());
     }
 
     @Override
     public JoinFacts check(Applicant applicant) {
-        Registry registry = claim(applicant.proof());
-        Invitation invitation = invitationOf(applicant.proof(), registry);
+        CaState state = claim(applicant.proof());
+        Invitation invitation = invitationOf(applicant.proof(), state);
         KnownNodes known = KnownNodes.of(node);
-        String name = nameOf(applicant, registry, known);
+        String name = nameOf(applicant, state, known);
         int postgresMajor = postgresMajor();
         List<JoinPeer> peers = known.running().all().stream().filter(one -> !one.id().equals(name))
-                .flatMap(one -> peerOf(one, registry, postgresMajor).stream()).toList();
+                .flatMap(one -> peerOf(one, state, postgresMajor).stream()).toList();
         if (peers.isEmpty()) {
             // A node without seeds would found a second cloud.
             throw ApiException.busy("no node is a member now");
@@ -122,7 +122,7 @@ record Admissions(ServiceContext node, RegistryStore store, RandomGenerator rand
     @Override
     public Admission admit(Applicant applicant) throws IOException {
         JoinProof proof = applicant.proof();
-        Registry claimed = claim(proof);
+        CaState claimed = claim(proof);
         KnownNodes known = KnownNodes.of(node);
         // All secrets are read before the write, which fails if a rotation has begun. So none of them is newer than the token.
         Issuers issuers = store.open(claimed);
@@ -133,7 +133,7 @@ record Admissions(ServiceContext node, RegistryStore store, RandomGenerator rand
         String token = store.own().adminToken();
         String settings = Blocking.await(node.require(SharedSettings.class).fileForNewNode());
         AtomicReference<List<X509Certificate>> chain = new AtomicReference<>();
-        Registry admitted = store.update(stored -> {
+        CaState admitted = store.update(stored -> {
             Invitation invitation = invitationOf(proof, stored);
             String name = nameOf(applicant, stored, known);
             chain.set(valid(() -> issuers.certify(
@@ -147,22 +147,22 @@ record Admissions(ServiceContext node, RegistryStore store, RandomGenerator rand
     }
 
     /** A stranger causes one read, and no write. */
-    private Registry claim(JoinProof proof) {
-        Registry registry = store.read();
-        Invitation invitation = invitationOf(proof, store.isKept(registry) ? registry : Registry.NONE);
+    private CaState claim(JoinProof proof) {
+        CaState state = store.read();
+        Invitation invitation = invitationOf(proof, store.isKept(state) ? state : CaState.NONE);
         if (!KeyProof.verify(proof.secret(), proof.publicKey(), proof.signature())) {
-            throw Registry.refused("the token " + invitation.id() + " was shown without the machine's key");
+            throw CaState.refused("the token " + invitation.id() + " was shown without the machine's key");
         }
-        return !invitation.publicKey().isEmpty() ? registry
+        return !invitation.publicKey().isEmpty() ? state
                 : store.update(stored -> stored.claim(proof.secret(), proof.publicKey(), nowMillis()));
     }
 
-    private Invitation invitationOf(JoinProof proof, Registry registry) {
-        return registry.invitationFor(proof.secret(), proof.publicKey(), nowMillis());
+    private Invitation invitationOf(JoinProof proof, CaState state) {
+        return state.invitationFor(proof.secret(), proof.publicKey(), nowMillis());
     }
 
     /** It also refuses a machine whose address cannot be that of a further node. */
-    private static String nameOf(Applicant applicant, Registry registry, KnownNodes known) {
+    private static String nameOf(Applicant applicant, CaState state, KnownNodes known) {
         if (valid(() -> Certificates.normalized(applicant.host())).startsWith("*")) {
             throw ApiException.invalid("the host of a node cannot be a wildcard");
         }
@@ -170,7 +170,7 @@ record Admissions(ServiceContext node, RegistryStore store, RandomGenerator rand
                 || applicant.ports().values().stream().anyMatch(port -> port == null || port < 1 || port > HostPort.MAX_PORT)) {
             throw ApiException.invalid("'ports' has at most " + JoinApi.MAX_PROBED_PORTS + " numbers of ports");
         }
-        String name = registry.nameFor(applicant.proof().publicKey(), applicant.name(), known.names(), known.running().names());
+        String name = state.nameFor(applicant.proof().publicKey(), applicant.name(), known.names(), known.running().names());
         HostPort address = new HostPort(applicant.host(), applicant.ports().getOrDefault(PortTable.CLUSTER.name(), 0));
         for (StatusApi.Node other : known.running().all()) {
             if (!other.id().equals(name) && KnownNodes.addressOf(other, PortTable.CLUSTER).equals(Optional.of(address))) {
@@ -180,13 +180,13 @@ record Admissions(ServiceContext node, RegistryStore store, RandomGenerator rand
         return valid(() -> new NodeId(name)).value();
     }
 
-    private static Optional<JoinPeer> peerOf(StatusApi.Node peer, Registry registry, int postgresMajor) {
+    private static Optional<JoinPeer> peerOf(StatusApi.Node peer, CaState state, int postgresMajor) {
         Map<String, Integer> ports = new TreeMap<>();
         PortTable.all().stream().filter(port -> !port.isForClients())
                 .forEach(port -> KnownNodes.addressOf(peer, port).ifPresent(address -> ports.put(port.name(), address.port())));
         Map<String, String> endpoints = new TreeMap<>(peer.endpoints());
         endpoints.keySet().removeAll(ports.keySet());
-        String version = Optional.ofNullable(registry.nodes().get(peer.id())).map(Enrollment::version).orElse("");
+        String version = Optional.ofNullable(state.nodes().get(peer.id())).map(Enrollment::version).orElse("");
         return KnownNodes.addressOf(peer, PortTable.CLUSTER).map(address -> new JoinPeer(peer.id(), address.host(), version,
                 ports, endpoints, peer.roles().contains(MemberFacts.STORAGE) ? postgresMajor : 0));
     }

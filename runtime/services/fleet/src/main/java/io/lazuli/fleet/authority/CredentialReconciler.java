@@ -34,13 +34,13 @@ final class CredentialReconciler implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(CredentialReconciler.class);
 
     private final ServiceContext node;
-    private final RegistryStore store;
+    private final CaStateStore store;
     private final NodeKeyFiles own;
     private final String name;
     private final String version;
     private volatile boolean rotating;
 
-    CredentialReconciler(ServiceContext node, RegistryStore store, String version) {
+    CredentialReconciler(ServiceContext node, CaStateStore store, String version) {
         this.node = node;
         this.store = store;
         this.own = store.own();
@@ -57,34 +57,34 @@ final class CredentialReconciler implements Runnable {
         if (!node.formatLevel().hasReached(FormatLevel.FLEET)) {
             return;
         }
-        Registry registry = store.read();
-        warnOfRotation(registry);
+        CaState state = store.read();
+        warnOfRotation(state);
         String problem = "";
         try {
-            limitPeers(registry);
+            limitPeers(state);
             if (rotating) {
-                rotate(registry);
-            } else if (store.isKept(registry)) {
-                renewIfDue(registry);
+                rotate(state);
+            } else if (store.isKept(state)) {
+                renewIfDue(state);
             }
             node.warnings().clear(OWN_WARNING);
         } catch (IOException | KeyringException | IllegalArgumentException e) {
             problem = own.obstacle().orElse(e instanceof FileSystemException ? e.toString() : e.getMessage());
             node.warnings().raise(OWN_WARNING, name + " cannot take new keys or certificates: " + problem);
         }
-        if (store.isKept(registry)) {
-            enroll(registry, own.obstacle().orElse(problem));
-            if (node.leadsStore() && !own.tls().revoked().containsAll(registry.revoked())) {
-                Blocking.await(node.require(Hooks.RevokeCertificates.class).revoke(registry.revoked()));
+        if (store.isKept(state)) {
+            enroll(state, own.obstacle().orElse(problem));
+            if (node.leadsStore() && !own.tls().revoked().containsAll(state.revoked())) {
+                Blocking.await(node.require(Hooks.RevokeCertificates.class).revoke(state.revoked()));
             }
         }
     }
 
-    private void warnOfRotation(Registry registry) {
-        Rotation rotation = registry.rotation();
+    private void warnOfRotation(CaState state) {
+        Rotation rotation = state.rotation();
         rotating = rotation.underWay();
         if (rotating && node.leadsStore()) {
-            List<String> awaited = registry.nodes().keySet().stream().filter(rotation::awaits).sorted().toList();
+            List<String> awaited = state.nodes().keySet().stream().filter(rotation::awaits).sorted().toList();
             node.warnings().raise(ROTATION_WARNING, "the CA is being replaced, and " + rotation.step().description
                     + (awaited.isEmpty() ? "" : "; that waits for " + String.join(", ", awaited))
                     + "; 'lazuli certs status' tells more");
@@ -94,9 +94,9 @@ final class CredentialReconciler implements Runnable {
     }
 
     /** Whoever has the old CA's key can make certificates that nobody has revoked. */
-    private void limitPeers(Registry registry) throws IOException {
-        boolean trustsOld = rotating && registry.rotation().nextSteps().get(name) != Rotation.Step.DONE;
-        allowOnly(trustsOld ? registry.publicKeys() : Set.of());
+    private void limitPeers(CaState state) throws IOException {
+        boolean trustsOld = rotating && state.rotation().nextSteps().get(name) != Rotation.Step.DONE;
+        allowOnly(trustsOld ? state.publicKeys() : Set.of());
     }
 
     private void allowOnly(Set<String> publicKeys) throws IOException {
@@ -104,17 +104,17 @@ final class CredentialReconciler implements Runnable {
         AllowedKeysFile.write(node.place().directory(), publicKeys);
     }
 
-    private void rotate(Registry registry) throws IOException {
-        Rotation rotation = registry.rotation();
+    private void rotate(CaState state) throws IOException {
+        Rotation rotation = state.rotation();
         if (!rotation.envelopes().containsKey(name)) {
             throw new IOException("it is revoked");
         }
         NewSecrets secrets = NewSecrets.open(rotation.envelopes().get(name), own.identity().key());
         if (rotation.awaits(name)) {
-            take(rotation.step(), registry.ca(), secrets);
+            take(rotation.step(), state.ca(), secrets);
             store.update(stored -> stored.stepTaken(name, rotation));
         }
-        if (registry.ca().sealedIssuers().isEmpty()) {
+        if (state.ca().sealedIssuers().isEmpty()) {
             // Somebody may have added another key to the file meanwhile.
             own.addMasterKey(secrets.masterKey());
             if (node.leadsStore()) {
@@ -123,7 +123,7 @@ final class CredentialReconciler implements Runnable {
         }
     }
 
-    private void take(Rotation.Step step, Registry.Ca ca, NewSecrets secrets) throws IOException {
+    private void take(Rotation.Step step, CaState.Ca ca, NewSecrets secrets) throws IOException {
         List<X509Certificate> roots = Pem.parse(ca.authorities());
         switch (step) {
             case TRUST_NEW -> {
@@ -159,23 +159,23 @@ final class CredentialReconciler implements Runnable {
         store.update(stored -> stored.masterKeyChanged(rotation, sealed));
     }
 
-    private void renewIfDue(Registry registry) throws IOException {
+    private void renewIfDue(CaState state) throws IOException {
         List<X509Certificate> chain = own.identity().chain();
         Instant end = chain.getFirst().getNotAfter().toInstant();
         long nowMillis = node.clock().epochMillis();
         boolean due = end.minus(RENEW_BEFORE_END).toEpochMilli() <= nowMillis;
-        boolean enrolled = registry.nodes().containsKey(name);
+        boolean enrolled = state.nodes().containsKey(name);
         if (due && enrolled && chain.getLast().getNotAfter().toInstant().isAfter(end)) {
             Optional<String> obstacle = own.obstacle();
             if (obstacle.isPresent()) {
                 throw new IOException(obstacle.get());
             }
-            own.reissue(node.place().id(), store.open(registry), nowMillis);
+            own.reissue(node.place().id(), store.open(state), nowMillis);
             LOG.info("the node's certificate is renewed until {}", own.identity().certificate().getNotAfter().toInstant());
         }
     }
 
-    private void enroll(Registry seen, String problem) {
+    private void enroll(CaState seen, String problem) {
         X509Certificate certificate = own.identity().certificate();
         Enrollment now = new Enrollment(
                 KeyProof.text(certificate.getPublicKey()), List.of(Certificates.serial(certificate)), true, version, problem);

@@ -19,15 +19,15 @@ public final class NodeAuthority implements Service {
 
     @Override
     public Descriptor describe() {
-        return Descriptor.named("authority").storing(RowKind.documents(RegistryStore.DOCUMENT,
+        return Descriptor.named("authority").storing(RowKind.documents(CaStateStore.DOCUMENT,
                 new RowKind.Transient("the cloud that gets a backup has its own CA, and no token may come back")));
     }
 
     @Override
     public void start(ServiceContext node) {
         CloudTls tls = node.require(CloudTls.class);
-        RegistryStore store =
-                new RegistryStore(node.documents(), node.require(Keyring.class), new NodeKeyFiles(tls, node.config()));
+        CaStateStore store =
+                new CaStateStore(node.documents(), node.require(Keyring.class), new NodeKeyFiles(tls, node.config()));
         SecureRandom random = new SecureRandom();
         node.routes(new AuthorityRoutes(new StoredAuthority(node, store, random), new Admissions(node, store, random))::addTo);
         if (tls.nodes().isPresent()) {
@@ -46,8 +46,8 @@ public final class NodeAuthority implements Service {
     /** A recovered replica may be old, and so hold tokens and keys that were revoked. */
     @Override
     public void recover(Salvage salvage) {
-        if (!Registry.parse(StoredDocuments.read(salvage.store(), RegistryStore.DOCUMENT)).equals(Registry.NONE)) {
-            StoredDocuments.write(salvage.store(), RegistryStore.DOCUMENT, Registry.NONE.text());
+        if (!CaState.parse(StoredDocuments.read(salvage.store(), CaStateStore.DOCUMENT)).equals(CaState.NONE)) {
+            StoredDocuments.write(salvage.store(), CaStateStore.DOCUMENT, CaState.NONE.text());
             salvage.findings().item("the cloud's CA and its tokens for joining are dropped; to invite machines again, turn TLS on"
                     + " with a new CA, and run 'lazuli certs hand-over'");
         }

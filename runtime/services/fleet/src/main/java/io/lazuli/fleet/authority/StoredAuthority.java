@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Takes the cloud's CA, shows it, and begins its rotation. */
-record StoredAuthority(ServiceContext node, RegistryStore store, RandomGenerator random) implements AuthorityRoutes.Authority {
+record StoredAuthority(ServiceContext node, CaStateStore store, RandomGenerator random) implements AuthorityRoutes.Authority {
 
     /** Whoever knows the id gets the new admin token. */
     private static final int MIN_ROTATION_ID_CHARS = 32;
@@ -46,14 +46,14 @@ record StoredAuthority(ServiceContext node, RegistryStore store, RandomGenerator
         return describe(store.read());
     }
 
-    private AuthorityState describe(Registry registry) {
-        if (!store.isKept(registry)) {
+    private AuthorityState describe(CaState state) {
+        if (!store.isKept(state)) {
             return new AuthorityState(false, "", "", List.of());
         }
-        Rotation rotation = registry.rotation();
-        return new AuthorityState(true, registry.ca().browserRoot(), rotation.underWay() ? rotation.step().description : "",
-                registry.nodes().keySet().stream().sorted()
-                        .map(name -> new EnrolledNode(name, rotation.awaits(name), registry.nodes().get(name).problem()))
+        Rotation rotation = state.rotation();
+        return new AuthorityState(true, state.ca().browserRoot(), rotation.underWay() ? rotation.step().description : "",
+                state.nodes().keySet().stream().sorted()
+                        .map(name -> new EnrolledNode(name, rotation.awaits(name), state.nodes().get(name).problem()))
                         .toList());
     }
 
@@ -72,14 +72,14 @@ record StoredAuthority(ServiceContext node, RegistryStore store, RandomGenerator
             throw new ApiException(409, "HttpsRequired",
                     "machines join over HTTPS; set lazuli.tls.admin to optional or required");
         }
-        Registry before = store.read();
+        CaState before = store.read();
         if (!keys.browserIssuer().isEmpty() || !keys.browserRoot().isEmpty()) {
             checked(keys.browserIssuer(), keys.browserRoot());
         } else if (before.ca().pin().equals(pin) && !before.ca().browserRoot().isEmpty()) {
             throw new ApiException(409, "AuthorityKept", "the cloud keeps this CA already");
         }
         String sealed = store.seal(new Issuers(keys.issuer(), keys.browserIssuer()));
-        return describe(store.update(stored -> stored.keeping(new Registry.Ca(pin, keys.root(), keys.browserRoot(), sealed))));
+        return describe(store.update(stored -> stored.keeping(new CaState.Ca(pin, keys.root(), keys.browserRoot(), sealed))));
     }
 
     private Identity checked(String issuer, String root) {
@@ -98,14 +98,14 @@ record StoredAuthority(ServiceContext node, RegistryStore store, RandomGenerator
 
     @Override
     public AuthorityKeys export() {
-        Registry registry = store.readKept();
-        Issuers issuers = store.open(registry);
-        return new AuthorityKeys(registry.ca().root(), issuers.forNodes(), registry.ca().browserRoot(), issuers.forBrowsers());
+        CaState state = store.readKept();
+        Issuers issuers = store.open(state);
+        return new AuthorityKeys(state.ca().root(), issuers.forNodes(), state.ca().browserRoot(), issuers.forBrowsers());
     }
 
     @Override
     public AuthorityState forget(String name) {
-        Registry before = store.readKept();
+        CaState before = store.readKept();
         if (!before.nodes().containsKey(name)) {
             return describe(before);
         }
@@ -123,23 +123,23 @@ record StoredAuthority(ServiceContext node, RegistryStore store, RandomGenerator
             throw ApiException.invalid("a rotation needs an id of " + MIN_ROTATION_ID_CHARS + " random characters, and names");
         }
         String idHash = Sha256.of(order.id());
-        Registry registry = store.readKept();
-        if (!registry.rotation().idHash().equals(idHash)) {
+        CaState state = store.readKept();
+        if (!state.rotation().idHash().equals(idHash)) {
             Set<String> revoked = new TreeSet<>(order.revokedNodes());
             // A node that 'certs revoke' has locked out must not get the new keys either.
-            registry.nodes().forEach((name, enrollment) -> {
+            state.nodes().forEach((name, enrollment) -> {
                 if (store.own().tls().revoked().contains(enrollment.serials().getLast())) {
                     revoked.add(name);
                 }
             });
-            registry = begin(registry, idHash, revoked);
+            state = begin(state, idHash, revoked);
         }
         NewSecrets secrets =
-                NewSecrets.open(registry.rotation().envelopes().get(node.place().id().value()), store.own().identity().key());
-        return new Rotated(registry.ca().authorities(), secrets.adminToken(), secrets.masterKey().id());
+                NewSecrets.open(state.rotation().envelopes().get(node.place().id().value()), store.own().identity().key());
+        return new Rotated(state.ca().authorities(), secrets.adminToken(), secrets.masterKey().id());
     }
 
-    private Registry begin(Registry before, String idHash, Set<String> revoked) throws IOException {
+    private CaState begin(CaState before, String idHash, Set<String> revoked) throws IOException {
         if (revoked.contains(node.place().id().value())) {
             throw new ApiException(409, "NodeAnswers", node.place().id() + " would know the new keys; ask another node");
         }
@@ -156,7 +156,7 @@ record StoredAuthority(ServiceContext node, RegistryStore store, RandomGenerator
         // A cloud whose master key is lost could not end the rotation.
         store.seal(issuers);
         NewSecrets secrets = new NewSecrets(issuers, MasterKey.random(random), AdminTokenFile.generate(random));
-        Registry.Ca fresh = new Registry.Ca(JoinToken.pinOf(forNodes.issuer().identity().certificate()),
+        CaState.Ca fresh = new CaState.Ca(JoinToken.pinOf(forNodes.issuer().identity().certificate()),
                 Pem.of(List.of(forNodes.root())), Pem.of(forBrowsers.map(Issuer.Founded::root).stream().toList()), "");
         Set<String> needed = new TreeSet<>(known.running().names());
         needed.add(node.place().id().value());
@@ -168,14 +168,14 @@ record StoredAuthority(ServiceContext node, RegistryStore store, RandomGenerator
             if (stored.rotation().idHash().equals(idHash)) {
                 return stored;
             }
-            Registry rest = remaining(stored, revoked, needed);
+            CaState rest = remaining(stored, revoked, needed);
             return rest.rotate(fresh, Rotation.begin(idHash, rest.nodes().entrySet().stream()
                     .collect(Collectors.toMap(Map.Entry::getKey, one -> secrets.envelopeFor(one.getValue().publicKey())))));
         });
     }
 
     /** This goes first, so that it holds also if some node cannot rotate. */
-    private void revokeCertificates(Registry before, Set<String> revoked, Set<String> known, Set<String> needed) {
+    private void revokeCertificates(CaState before, Set<String> revoked, Set<String> known, Set<String> needed) {
         for (String name : revoked) {
             if (!before.nodes().containsKey(name) && !known.contains(name) && !needed.contains(name)) {
                 throw new ApiException(404, "NodeNotFound", "there is no node " + name + "; 'lazuli certs status' lists all");
@@ -198,8 +198,8 @@ record StoredAuthority(ServiceContext node, RegistryStore store, RandomGenerator
      *
      * @param needed nodes that must not be locked out unless they are named
      */
-    static Registry remaining(Registry stored, Set<String> revoked, Set<String> needed) {
-        Registry rest = stored.without(Stream.concat(revoked.stream(), stored.nodes().keySet().stream()
+    static CaState remaining(CaState stored, Set<String> revoked, Set<String> needed) {
+        CaState rest = stored.without(Stream.concat(revoked.stream(), stored.nodes().keySet().stream()
                 .filter(name -> !stored.nodes().get(name).started() && !needed.contains(name))).collect(Collectors.toSet()));
         List<String> obstacles = new ArrayList<>();
         needed.stream().filter(name -> !revoked.contains(name) && !rest.nodes().containsKey(name))

@@ -24,10 +24,10 @@ import java.util.stream.Stream;
  * @param revoked serial numbers that the cloud's list of revocations must have
  * @param lastNumber of the names {@code node-N}, which are not given twice
  */
-record Registry(Registry.Ca ca, Map<String, Enrollment> nodes, List<Invitation> invitations, List<String> revoked, int lastNumber,
+record CaState(CaState.Ca ca, Map<String, Enrollment> nodes, List<Invitation> invitations, List<String> revoked, int lastNumber,
         Rotation rotation) {
 
-    static final Registry NONE = new Registry(new Ca("", "", "", ""), Map.of(), List.of(), List.of(), 0, Rotation.NONE);
+    static final CaState NONE = new CaState(new Ca("", "", "", ""), Map.of(), List.of(), List.of(), 0, Rotation.NONE);
     static final int MAX_INVITATIONS = 100;
     /** The envelopes of so many fit into the document. */
     static final int MAX_NODES = 200;
@@ -45,8 +45,8 @@ record Registry(Registry.Ca ca, Map<String, Enrollment> nodes, List<Invitation> 
         }
     }
 
-    static Registry parse(Optional<String> stored) {
-        return stored.map(text -> ApiJson.read(text, Registry.class)).orElse(NONE);
+    static CaState parse(Optional<String> stored) {
+        return stored.map(text -> ApiJson.read(text, CaState.class)).orElse(NONE);
     }
 
     String text() {
@@ -54,10 +54,10 @@ record Registry(Registry.Ca ca, Map<String, Enrollment> nodes, List<Invitation> 
     }
 
     /** Nodes and invitations of another CA are void. */
-    Registry keeping(Ca given) {
+    CaState keeping(Ca given) {
         requireNoRotation();
-        return given.pin.equals(ca.pin) ? new Registry(given, nodes, invitations, revoked, lastNumber, rotation)
-                : new Registry(given, Map.of(), List.of(), List.of(), lastNumber, rotation);
+        return given.pin.equals(ca.pin) ? new CaState(given, nodes, invitations, revoked, lastNumber, rotation)
+                : new CaState(given, Map.of(), List.of(), List.of(), lastNumber, rotation);
     }
 
     /** Until a rotation has ended, a thief may hold the rights of an owner. */
@@ -67,7 +67,7 @@ record Registry(Registry.Ca ca, Map<String, Enrollment> nodes, List<Invitation> 
         }
     }
 
-    Registry invite(Invitation invitation) {
+    CaState invite(Invitation invitation) {
         requireNoRotation();
         List<Invitation> all = new ArrayList<>(invitations);
         all.remove(invitation);
@@ -77,10 +77,10 @@ record Registry(Registry.Ca ca, Map<String, Enrollment> nodes, List<Invitation> 
                             "a cloud invites at most " + MAX_INVITATIONS + " machines in an hour; revoke unused tokens")));
         }
         all.add(invitation);
-        return new Registry(ca, nodes, all, revoked, lastNumber, rotation);
+        return new CaState(ca, nodes, all, revoked, lastNumber, rotation);
     }
 
-    Registry revokeInvitation(String id) {
+    CaState revokeInvitation(String id) {
         if (invitations.stream().noneMatch(one -> one.id().equals(id))) {
             throw new ApiException(404, "InvitationNotFound", "there is no such invitation; 'lazuli node invitations' lists all");
         }
@@ -102,7 +102,7 @@ record Registry(Registry.Ca ca, Map<String, Enrollment> nodes, List<Invitation> 
         return new ApiException(403, JoinApi.REFUSED, why + "; 'lazuli node invite' makes another");
     }
 
-    Registry claim(String secret, String publicKey, long nowMillis) {
+    CaState claim(String secret, String publicKey, long nowMillis) {
         return changing(invitationFor(secret, publicKey, nowMillis)::equals, one -> one.boundTo(publicKey, one.node()));
     }
 
@@ -121,7 +121,7 @@ record Registry(Registry.Ca ca, Map<String, Enrollment> nodes, List<Invitation> 
         if (given.isEmpty() && (nodes.containsKey(wanted) || running.contains(wanted))) {
             throw new ApiException(409, "NodeNameTaken", "the cloud has a node " + wanted + "; choose another name");
         }
-        int highest = known.stream().mapToInt(Registry::numberOf).reduce(Math.max(lastNumber, nodes.size()), Math::max);
+        int highest = known.stream().mapToInt(CaState::numberOf).reduce(Math.max(lastNumber, nodes.size()), Math::max);
         return given.orElse(wanted.isEmpty() ? "node-" + (highest + 1) : wanted);
     }
 
@@ -131,7 +131,7 @@ record Registry(Registry.Ca ca, Map<String, Enrollment> nodes, List<Invitation> 
     }
 
     /** @param invitation of {@link #invitationFor} */
-    Registry admit(Invitation invitation, String node, String publicKey, String serial) {
+    CaState admit(Invitation invitation, String node, String publicKey, String serial) {
         if (!nodes.containsKey(node) && nodes.size() >= MAX_NODES) {
             throw new ApiException(409, "TooManyNodes", "a cloud that keeps its CA has at most " + MAX_NODES + " nodes");
         }
@@ -143,50 +143,50 @@ record Registry(Registry.Ca ca, Map<String, Enrollment> nodes, List<Invitation> 
     }
 
     /** It is unchanged for a revoked node. During a rotation no node and no key is added. */
-    Registry enroll(String node, Enrollment told) {
+    CaState enroll(String node, Enrollment told) {
         boolean known = nodes.containsKey(node) && nodes.get(node).publicKey().equals(told.publicKey());
         if (revoked.contains(told.serials().getLast()) || (rotation.underWay() && !known)) {
             return this;
         }
         Map<String, Enrollment> all = new TreeMap<>(nodes);
         all.merge(node, told, (earlier, later) -> later.after(earlier));
-        return new Registry(ca, all, invitations, revoked, Math.max(lastNumber, numberOf(node)), rotation);
+        return new CaState(ca, all, invitations, revoked, Math.max(lastNumber, numberOf(node)), rotation);
     }
 
     /** Revokes the certificates and invitations of these nodes. */
-    Registry without(Set<String> gone) {
+    CaState without(Set<String> gone) {
         Map<String, Enrollment> rest = new TreeMap<>(nodes);
         Stream<String> serials = gone.stream().map(nodes::get).filter(Objects::nonNull).flatMap(node -> node.serials().stream());
         rest.keySet().removeAll(gone);
-        return new Registry(ca, rest, invitations, Stream.concat(revoked.stream(), serials).toList(), lastNumber, rotation)
+        return new CaState(ca, rest, invitations, Stream.concat(revoked.stream(), serials).toList(), lastNumber, rotation)
                 .changing(one -> gone.contains(one.node()), Invitation::revoke).advance(ca, rotation.without(gone));
     }
 
     /** It replaces a rotation that is under way, whose secrets a further stolen node would have. */
-    Registry rotate(Ca fresh, Rotation begun) {
-        return new Registry(fresh, nodes, invitations, revoked, lastNumber, begun).changing(any -> true, Invitation::revoke);
+    CaState rotate(Ca fresh, Rotation begun) {
+        return new CaState(fresh, nodes, invitations, revoked, lastNumber, begun).changing(any -> true, Invitation::revoke);
     }
 
-    Registry stepTaken(String node, Rotation seen) {
+    CaState stepTaken(String node, Rotation seen) {
         return advance(ca, rotation.taken(node, seen));
     }
 
-    Registry masterKeyChanged(Rotation seen, String sealedIssuers) {
+    CaState masterKeyChanged(Rotation seen, String sealedIssuers) {
         return rotation.idHash().equals(seen.idHash())
                 ? advance(new Ca(ca.pin, ca.root, ca.browserRoot, sealedIssuers), rotation) : this;
     }
 
-    private Registry advance(Ca next, Rotation further) {
+    private CaState advance(Ca next, Rotation further) {
         boolean ended = further.step() == Rotation.Step.DONE && !next.sealedIssuers.isEmpty();
-        return new Registry(next, nodes, invitations, revoked, lastNumber, ended ? Rotation.NONE : further);
+        return new CaState(next, nodes, invitations, revoked, lastNumber, ended ? Rotation.NONE : further);
     }
 
     Set<String> publicKeys() {
         return nodes.values().stream().map(Enrollment::publicKey).collect(Collectors.toSet());
     }
 
-    private Registry changing(Predicate<Invitation> which, UnaryOperator<Invitation> change) {
-        return new Registry(ca, nodes, invitations.stream().map(one -> which.test(one) ? change.apply(one) : one).toList(),
+    private CaState changing(Predicate<Invitation> which, UnaryOperator<Invitation> change) {
+        return new CaState(ca, nodes, invitations.stream().map(one -> which.test(one) ? change.apply(one) : one).toList(),
                 revoked, lastNumber, rotation);
     }
 }

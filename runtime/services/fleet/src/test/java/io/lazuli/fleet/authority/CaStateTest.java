@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-class RegistryTest {
+class CaStateTest {
 
     private static final long NOW = 1_800_000_000_000L;
-    private static final Registry.Ca FRESH = new Registry.Ca("new", "root", "", "");
+    private static final CaState.Ca FRESH = new CaState.Ca("new", "root", "", "");
     private static final Set<String> THREE = Set.of("node-1", "node-2", "node-3");
 
-    private final Registry invited = Registry.NONE.keeping(new Registry.Ca("pin", "root", "", "sealed"))
+    private final CaState invited = CaState.NONE.keeping(new CaState.Ca("pin", "root", "", "sealed"))
             .enroll("node-1", running("1")).enroll("node-2", running("2")).enroll("node-3", running("3"))
             .invite(Invitation.of("secret", NOW, List.of("edge"), ""));
 
@@ -49,13 +49,13 @@ class RegistryTest {
         assertTrue(message.contains(reason), message);
     }
 
-    private Registry admitted() {
+    private CaState admitted() {
         return invited.admit(invited.invitationFor("secret", "key-4", NOW), "node-4", "key-4", "4");
     }
 
     @Test
     void aTokenAdmitsOnlyItsFirstMachineAndOnlyForAnHour() {
-        Registry claimed = Registry.parse(Optional.of(invited.claim("secret", "first", NOW).text()));
+        CaState claimed = CaState.parse(Optional.of(invited.claim("secret", "first", NOW).text()));
         long life = Invitation.LIFE.toMillis();
 
         assertEquals(claimed, claimed.claim("secret", "first", NOW + life - 1));
@@ -71,7 +71,7 @@ class RegistryTest {
     void aNodeThatHasLeftGetsNeitherItsNameNorItsTokenNorItsEnrollmentBack() {
         assertEquals("node-4", admitted().nameFor("key-4", "", THREE, THREE));
         assertRefused("has a node", () -> admitted().nameFor("key-5", "node-4", THREE, THREE));
-        Registry left = admitted().without(Set.of("node-4"));
+        CaState left = admitted().without(Set.of("node-4"));
 
         assertEquals("node-5", left.nameFor("key-4", "", THREE, THREE));
         assertRefused("revoked", () -> left.claim("secret", "key-4", NOW));
@@ -80,14 +80,14 @@ class RegistryTest {
 
     @Test
     void invitationsAreLimitedAndOnlyEndedOnesMakeRoom() {
-        Registry growing = invited;
-        for (int i = 1; i < Registry.MAX_INVITATIONS; i++) {
+        CaState growing = invited;
+        for (int i = 1; i < CaState.MAX_INVITATIONS; i++) {
             growing = growing.invite(Invitation.of("s" + i, NOW, List.of(), ""));
         }
-        Registry full = growing;
+        CaState full = growing;
 
         assertRefused("at most", () -> full.invite(Invitation.of("more", NOW, List.of(), "")));
-        assertEquals(Registry.MAX_INVITATIONS,
+        assertEquals(CaState.MAX_INVITATIONS,
                 full.invite(Invitation.of("more", NOW + Invitation.LIFE.toMillis(), List.of(), "")).invitations().size());
     }
 
@@ -95,13 +95,13 @@ class RegistryTest {
     void aRotationLeavesOutOnlyNamedNodesAndThoseThatHaveNeverRun() {
         assertEquals(Set.of("key-1", "key-2"), StoredAuthority.remaining(admitted(), Set.of("node-3"), THREE).publicKeys());
         assertRefused("node-7: its key", () -> StoredAuthority.remaining(invited, Set.of(), Set.of("node-7")));
-        Registry stuck = invited.enroll("node-2", new Enrollment("key-2", List.of("2"), true, "", "read-only"));
+        CaState stuck = invited.enroll("node-2", new Enrollment("key-2", List.of("2"), true, "", "read-only"));
         assertRefused("node-2: read-only", () -> StoredAuthority.remaining(stuck, Set.of(), THREE));
     }
 
     @Test
     void duringARotationNobodyGetsIn() {
-        Registry rotating = invited.rotate(FRESH, rotation("a"));
+        CaState rotating = invited.rotate(FRESH, rotation("a"));
 
         assertEquals(rotating, rotating.enroll("node-9", running("9")).enroll("node-1", running("9")));
         assertRefused("being replaced", () -> rotating.invite(Invitation.of("more", NOW, List.of(), "")));
@@ -110,7 +110,7 @@ class RegistryTest {
 
     @Test
     void aNodeThatLeavesIsNotAwaited() {
-        Registry waiting =
+        CaState waiting =
                 invited.rotate(FRESH, rotation("a")).stepTaken("node-1", rotation("a")).stepTaken("node-2", rotation("a"));
 
         assertEquals(Rotation.Step.REISSUE, waiting.without(Set.of("node-3")).rotation().step());
@@ -118,19 +118,19 @@ class RegistryTest {
 
     @Test
     void eachStepWaitsForAllNodesAndCountsOnce() {
-        Registry registry = invited.rotate(FRESH, rotation("a"));
-        assertEquals(registry, registry.stepTaken("node-1", rotation("b")).masterKeyChanged(rotation("b"), "sealed"));
+        CaState state = invited.rotate(FRESH, rotation("a"));
+        assertEquals(state, state.stepTaken("node-1", rotation("b")).masterKeyChanged(rotation("b"), "sealed"));
         for (Rotation.Step step : List.of(Rotation.Step.TRUST_NEW, Rotation.Step.REISSUE, Rotation.Step.DROP_OLD)) {
-            Rotation seen = registry.rotation();
+            Rotation seen = state.rotation();
             for (String node : THREE) {
-                assertEquals(step, registry.rotation().step());
-                registry = Registry.parse(Optional.of(registry.stepTaken(node, seen).text()));
-                assertEquals(registry, registry.stepTaken(node, seen));
+                assertEquals(step, state.rotation().step());
+                state = CaState.parse(Optional.of(state.stepTaken(node, seen).text()));
+                assertEquals(state, state.stepTaken(node, seen));
             }
         }
 
-        assertTrue(registry.rotation().underWay());
-        assertEquals(Rotation.NONE, registry.masterKeyChanged(rotation("a"), "sealed").rotation());
+        assertTrue(state.rotation().underWay());
+        assertEquals(Rotation.NONE, state.masterKeyChanged(rotation("a"), "sealed").rotation());
     }
 
     @Test
@@ -144,7 +144,7 @@ class RegistryTest {
 
         assertEquals(secrets, NewSecrets.open(envelope, keys.getPrivate()));
         assertThrows(IOException.class, () -> NewSecrets.open(envelope, PrivateKeys.generate().getPrivate()));
-        assertTrue(envelope.length() * Registry.MAX_NODES < Documents.MAX_BYTES * 3 / 4, envelope.length() + " characters");
+        assertTrue(envelope.length() * CaState.MAX_NODES < Documents.MAX_BYTES * 3 / 4, envelope.length() + " characters");
     }
 
     @Test

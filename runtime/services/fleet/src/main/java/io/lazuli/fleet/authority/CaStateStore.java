@@ -11,33 +11,33 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Reads and changes the {@link Registry} for one node. Methods block. */
-record RegistryStore(Documents documents, Keyring keyring, NodeKeyFiles own) {
+/** Reads and changes the {@link CaState} for one node. Methods block. */
+record CaStateStore(Documents documents, Keyring keyring, NodeKeyFiles own) {
 
     static final String DOCUMENT = "fleet/authority";
 
-    Registry read() {
-        return Registry.parse(Blocking.await(documents.read(DOCUMENT)));
+    CaState read() {
+        return CaState.parse(Blocking.await(documents.read(DOCUMENT)));
     }
 
     /** A stored CA counts only while the node uses it. Its owner may have replaced it by hand. */
-    boolean isKept(Registry registry) {
-        return registry.rotation().underWay() || own.isIssuedBy(registry.ca().pin());
+    boolean isKept(CaState state) {
+        return state.rotation().underWay() || own.isIssuedBy(state.ca().pin());
     }
 
-    Registry readKept() {
-        Registry registry = read();
-        if (!isKept(registry)) {
+    CaState readKept() {
+        CaState state = read();
+        if (!isKept(state)) {
             throw new ApiException(409, AuthorityApi.NOT_KEPT,
                     "this cloud does not keep its CA; 'lazuli certs hand-over --dir CA' gives it that");
         }
-        return registry;
+        return state;
     }
 
     /** @param change is called again after a conflict, and after a write whose outcome is unknown */
-    Registry update(UnaryOperator<Registry> change) {
-        return Registry.parse(
-                Optional.of(Blocking.await(documents.update(DOCUMENT, stored -> change.apply(Registry.parse(stored)).text()))));
+    CaState update(UnaryOperator<CaState> change) {
+        return CaState.parse(
+                Optional.of(Blocking.await(documents.update(DOCUMENT, stored -> change.apply(CaState.parse(stored)).text()))));
     }
 
     String seal(Issuers issuers) {
@@ -49,10 +49,10 @@ record RegistryStore(Documents documents, Keyring keyring, NodeKeyFiles own) {
         return sealed;
     }
 
-    Issuers open(Registry registry) {
-        registry.requireNoRotation();
+    Issuers open(CaState state) {
+        state.requireNoRotation();
         try {
-            return ApiJson.read(Blocking.await(keyring.open(DOCUMENT, registry.ca().sealedIssuers())), Issuers.class);
+            return ApiJson.read(Blocking.await(keyring.open(DOCUMENT, state.ca().sealedIssuers())), Issuers.class);
         } catch (KeyringException e) {
             throw e.reason() != KeyringException.Reason.LOST ? e : new ApiException(409, "MasterKeyLost",
                     "the CA's key was lost with a master key; 'lazuli certs rotate' makes a new CA");
