@@ -1,6 +1,7 @@
 package io.lazuli.packing;
 
 import io.lazuli.kernel.config.TextEncoding;
+import io.lazuli.kernel.files.Sha256;
 import io.lazuli.packing.input.ListingPool;
 import io.lazuli.packing.input.StoredInput;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -158,7 +158,7 @@ public final class Tree {
         if (top.isEmpty()) {
             return Optional.empty();
         }
-        MessageDigest sha256 = sha256();
+        MessageDigest sha256 = Sha256.newDigest();
         Visitor adding = (each, item) -> {
             String kind = item instanceof Item.File file ? file.mode() + " " + file.bytes()
                     : item instanceof Item.Link link ? "link " + link.target() : "folder";
@@ -180,14 +180,6 @@ public final class Tree {
             adding.visit(top.get(), at(top.get()));
         }
         return Optional.of(HexFormat.of().formatHex(sha256.digest()));
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 
     /** In the order of the names, each folder before its items. */

@@ -1,5 +1,6 @@
 package io.lazuli.sync;
 
+import io.lazuli.kernel.files.Sha256;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -12,7 +13,7 @@ final class FileDigest {
     private static final int BUFFER_BYTES = 256 << 10;
 
     private final FileChannel file;
-    private final MessageDigest digest = LocalFolder.digest();
+    private final MessageDigest digest = Sha256.newDigest();
     private long position;
 
     FileDigest(FileChannel file) {

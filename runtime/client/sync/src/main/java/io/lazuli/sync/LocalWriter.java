@@ -1,6 +1,5 @@
 package io.lazuli.sync;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.attribute.PosixFilePermission.GROUP_EXECUTE;
 import static java.nio.file.attribute.PosixFilePermission.GROUP_READ;
@@ -9,6 +8,7 @@ import static java.nio.file.attribute.PosixFilePermission.OTHERS_READ;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_EXECUTE;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_READ;
 
+import io.lazuli.kernel.files.Sha256;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
@@ -29,7 +29,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoField;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -74,7 +73,7 @@ final class LocalWriter {
     /** Where a download of this name goes. What an earlier try has left stays there, unless it is a file of the folder by now. */
     Path draft(String name, long length) throws IOException {
         boolean large = length >= FileFingerprint.LARGE;
-        Path draft = drafts.resolve(HexFormat.of().formatHex(LocalFolder.digest().digest(name.getBytes(UTF_8))));
+        Path draft = drafts.resolve(Sha256.of(name));
         if (Files.exists(draft) && (!large || !Files.isWritable(draft)
                 || (FolderTraits.isUnix(draft) && (Integer) Files.getAttribute(draft, "unix:nlink") > 1))) {
             Files.delete(draft);

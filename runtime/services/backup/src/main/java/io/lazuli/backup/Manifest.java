@@ -2,7 +2,7 @@ package io.lazuli.backup;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lazuli.api.backup.ItemKind;
-import io.lazuli.backup.pack.Sha256;
+import io.lazuli.kernel.files.Sha256;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

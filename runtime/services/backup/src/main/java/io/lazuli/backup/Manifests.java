@@ -7,7 +7,7 @@ import io.lazuli.api.backup.BackupException.Reason;
 import io.lazuli.api.backup.TransferJson;
 import io.lazuli.backup.destination.Destination;
 import io.lazuli.backup.pack.DamageException;
-import io.lazuli.backup.pack.Sha256;
+import io.lazuli.kernel.files.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

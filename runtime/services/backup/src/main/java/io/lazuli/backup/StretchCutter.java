@@ -1,6 +1,6 @@
 package io.lazuli.backup;
 
-import io.lazuli.backup.pack.Sha256;
+import io.lazuli.kernel.files.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;

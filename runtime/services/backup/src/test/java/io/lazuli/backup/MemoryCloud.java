@@ -17,7 +17,7 @@ import io.lazuli.api.backup.RestoreOptions;
 import io.lazuli.api.backup.RestoreTarget;
 import io.lazuli.api.backup.TransferJson;
 import io.lazuli.api.backup.TransferLimits;
-import io.lazuli.backup.pack.Sha256;
+import io.lazuli.kernel.files.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;

@@ -1,8 +1,5 @@
 package io.lazuli.kernel.files;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -42,12 +39,7 @@ public record MasterKey(String base64) {
 
     /** Names the key, and is no secret. */
     public String id() {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest((PREFIX + base64).getBytes(StandardCharsets.US_ASCII));
-            return HexFormat.of().formatHex(digest, 0, ID_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return HexFormat.of().formatHex(Sha256.bytesOf(PREFIX + base64), 0, ID_BYTES);
     }
 
     /** Without the key. */

@@ -1,12 +1,9 @@
 package io.lazuli.packing.hocon;
 
 import com.typesafe.config.ConfigObject;
+import io.lazuli.kernel.files.Sha256;
 import io.lazuli.packing.input.StoredInput;
 import java.lang.ref.SoftReference;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,11 +28,11 @@ final class OversizedText {
     private OversizedText() {}
 
     static Optional<OversizedText> known(String text) {
-        return BY_DIGEST.isEmpty() ? Optional.empty() : Optional.ofNullable(BY_DIGEST.get(digestOf(text)));
+        return BY_DIGEST.isEmpty() ? Optional.empty() : Optional.ofNullable(BY_DIGEST.get(Sha256.of(text)));
     }
 
     static OversizedText of(String text) {
-        return BY_DIGEST.computeIfAbsent(digestOf(text), any -> new OversizedText());
+        return BY_DIGEST.computeIfAbsent(Sha256.of(text), any -> new OversizedText());
     }
 
     /** The turn lasts until the thread's {@link StoredInput} is closed, since what is made of the result can be large too. */
@@ -48,13 +45,5 @@ final class OversizedText {
             resolved = new SoftReference<>(root);
         }
         return root;
-    }
-
-    private static String digestOf(String text) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -1,11 +1,11 @@
 package io.lazuli.packing.image;
 
+import io.lazuli.kernel.files.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
@@ -43,7 +43,7 @@ public final class Digests {
     }
 
     public static String of(byte[] bytes) {
-        return PREFIX + HexFormat.of().formatHex(sha256().digest(bytes));
+        return PREFIX + Sha256.of(bytes);
     }
 
     public static Blob blobOf(byte[] bytes) {
@@ -51,7 +51,7 @@ public final class Digests {
     }
 
     static Blob blobOf(InputStream in) throws IOException {
-        MessageDigest hash = sha256();
+        MessageDigest hash = Sha256.newDigest();
         long sizeBytes = in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), hash));
         return new Blob(finish(hash), sizeBytes);
     }
@@ -65,19 +65,11 @@ public final class Digests {
         return PREFIX + HexFormat.of().formatHex(hash.digest());
     }
 
-    public static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
-    }
-
     private static final class Verifying extends InputStream {
 
         private final InputStream in;
         private final Blob expected;
-        private final MessageDigest hash = sha256();
+        private final MessageDigest hash = Sha256.newDigest();
         private long readBytes;
         private boolean verified;
 

@@ -1,10 +1,10 @@
 package io.lazuli.sync.remote;
 
+import io.lazuli.kernel.files.Sha256;
 import io.lazuli.storage.client.StorageRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -30,7 +30,7 @@ record Blocks(List<Block> committed, List<Block> uncommitted) {
     }
 
     static String hash(byte[] bytes, int offset, int lengthBytes) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.newDigest();
         digest.update(bytes, offset, lengthBytes);
         return Base64.getEncoder().encodeToString(Arrays.copyOf(digest.digest(), HASH_BYTES));
     }
@@ -67,13 +67,5 @@ record Blocks(List<Block> committed, List<Block> uncommitted) {
                 (part.equals("CommittedBlocks") ? blocks.committed : blocks.uncommitted)
                         .add(new Block(entry.text("Name"), Long.parseLong(entry.text("Size")))));
         return blocks;
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.lazuli.sync.remote;
 
+import io.lazuli.kernel.files.Sha256;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -27,7 +28,7 @@ final class ContentChunker {
     /** The JDK reads into the heap through a native buffer of this size, which each thread keeps. */
     private static final int READ_BYTES = 256 << 10;
     private static final long[] GEAR = IntStream.range(0, 256)
-            .mapToLong(value -> ByteBuffer.wrap(Blocks.sha256().digest(new byte[] {(byte) value})).getLong()).toArray();
+            .mapToLong(value -> ByteBuffer.wrap(Sha256.newDigest().digest(new byte[] {(byte) value})).getLong()).toArray();
 
     private final FileChannel file;
     private final long lengthBytes;

@@ -1,7 +1,7 @@
 package io.lazuli.builder.docker;
 
+import io.lazuli.kernel.files.Sha256;
 import io.lazuli.packing.dockerfile.BuildahInputs;
-import io.lazuli.packing.image.Digests;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +43,7 @@ final class BuildContext implements BuildahInputs.Context {
     }
 
     private static String digestOfTree(Path start) throws IOException {
-        MessageDigest digest = Digests.sha256();
+        MessageDigest digest = Sha256.newDigest();
         try (Stream<Path> tree = Files.walk(start);
                 OutputStream sink = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
             for (Path path : tree.sorted().toList()) {

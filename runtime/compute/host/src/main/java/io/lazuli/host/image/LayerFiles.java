@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.ids.IdSpace;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.kernel.files.Sha256;
 import io.lazuli.kernel.ids.SystemTool;
 import io.lazuli.packing.image.Blob;
 import io.lazuli.packing.image.PlatformImage;
@@ -13,13 +14,11 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -66,16 +65,8 @@ final class LayerFiles {
     }
 
     private static String hashOf(String text) {
-        byte[] hash = newSha256().digest(text.getBytes(StandardCharsets.UTF_8));
+        byte[] hash = Sha256.bytesOf(text);
         return new BigInteger(1, Arrays.copyOf(hash, NAME_BYTES)).toString(Character.MAX_RADIX);
-    }
-
-    private static MessageDigest newSha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("each JDK has SHA-256", e);
-        }
     }
 
     /** For an image without layers. */
@@ -134,7 +125,7 @@ final class LayerFiles {
 
     private static void fetch(Blob layer, ImageSource source, Path file, LayerBudget budget) throws IOException {
         budget.expect(layer.sizeBytes());
-        MessageDigest sha256 = newSha256();
+        MessageDigest sha256 = Sha256.newDigest();
         try (OutputStream out = new DigestOutputStream(Files.newOutputStream(file), sha256)) {
             source.fetch(layer, new FilterOutputStream(out) {
                 @Override

@@ -1,9 +1,7 @@
 package io.lazuli.admin.tokens;
 
 import io.lazuli.api.access.AccessApi;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.lazuli.kernel.files.Sha256;
 import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
@@ -52,10 +50,6 @@ public final class TokenText {
 
     /** SHA-256, in hex. */
     public static String hash(String text) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 belongs to every JDK", e);
-        }
+        return Sha256.of(text);
     }
 }

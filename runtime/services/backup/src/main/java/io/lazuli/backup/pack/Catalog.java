@@ -3,6 +3,7 @@ package io.lazuli.backup.pack;
 import io.lazuli.backup.destination.Destination;
 import io.lazuli.backup.work.Interrupts;
 import io.lazuli.backup.work.Workers;
+import io.lazuli.kernel.files.Sha256;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.lazuli.backup.pack;
 import io.lazuli.api.backup.TransferJson;
 import io.lazuli.backup.destination.Destination;
 import io.lazuli.kernel.files.FileDigest;
+import io.lazuli.kernel.files.Sha256;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

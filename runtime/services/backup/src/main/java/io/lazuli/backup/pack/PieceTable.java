@@ -1,5 +1,6 @@
 package io.lazuli.backup.pack;
 
+import io.lazuli.kernel.files.Sha256;
 import java.util.ArrayList;
 import java.util.List;
 

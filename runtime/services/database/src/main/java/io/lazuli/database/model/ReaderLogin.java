@@ -1,10 +1,7 @@
 package io.lazuli.database.model;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.lazuli.kernel.files.Sha256;
 import java.time.Duration;
-import java.util.HexFormat;
 
 /** The login of queries and reports, which only the cloud uses. Its name is the same in all databases, so a restore keeps it. */
 public final class ReaderLogin {
@@ -18,11 +15,6 @@ public final class ReaderLogin {
 
     /** It follows from that of the superuser, so nobody stores it. */
     public static String password(String adminPassword) {
-        try {
-            return HexFormat.of().formatHex(
-                    MessageDigest.getInstance("SHA-256").digest((NAME + adminPassword).getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return Sha256.of(NAME + adminPassword);
     }
 }

@@ -1,6 +1,7 @@
 package io.lazuli.fleet.authority;
 
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.kernel.files.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -3,6 +3,7 @@ package io.lazuli.fleet.authority;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.fleet.JoinApi;
+import io.lazuli.kernel.files.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.lazuli.fleet.authority;
 
 import io.lazuli.api.fleet.AuthorityApi.NodeInvitation;
+import io.lazuli.kernel.files.Sha256;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

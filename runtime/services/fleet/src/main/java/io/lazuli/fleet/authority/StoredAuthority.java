@@ -11,6 +11,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.AdminTokenFile;
 import io.lazuli.kernel.files.MasterKey;
+import io.lazuli.kernel.files.Sha256;
 import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.certificate.Certificates;
 import io.lazuli.net.certificate.Identity;

@@ -8,6 +8,7 @@ import io.lazuli.api.ApiException;
 import io.lazuli.kernel.files.AdminTokenFile;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.MasterKey;
+import io.lazuli.kernel.files.Sha256;
 import io.lazuli.net.certificate.Issuer;
 import io.lazuli.net.certificate.KeyProof;
 import io.lazuli.net.certificate.PrivateKeys;

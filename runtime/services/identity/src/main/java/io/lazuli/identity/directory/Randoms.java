@@ -1,9 +1,9 @@
 package io.lazuli.identity.directory;
 
+import io.lazuli.kernel.files.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
@@ -34,13 +34,13 @@ public record Randoms(RandomGenerator generator) {
 
     /** The same text gives the same GUID. It is of version 8, from SHA-256, because people choose some of these texts. */
     public static String guidOf(String text) {
-        ByteBuffer digest = ByteBuffer.wrap(sha256(text));
+        ByteBuffer digest = ByteBuffer.wrap(Sha256.bytesOf(text));
         return new UUID(digest.getLong() & ~0xF000L | 0x8000L, digest.getLong() >>> 2 | Long.MIN_VALUE).toString();
     }
 
     /** SHA-256 in the form of PKCE. That is enough to store a {@link #secret}, which nobody can guess. */
     public static String digest(String text) {
-        return base64Url(sha256(text));
+        return base64Url(Sha256.bytesOf(text));
     }
 
     /** It takes the same time wherever they differ. */
@@ -50,13 +50,5 @@ public record Randoms(RandomGenerator generator) {
 
     public static String base64Url(byte[] bytes) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-    }
-
-    private static byte[] sha256(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 belongs to every JDK", e);
-        }
     }
 }

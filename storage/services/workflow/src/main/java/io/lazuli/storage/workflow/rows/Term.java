@@ -1,10 +1,8 @@
 package io.lazuli.storage.workflow.rows;
 
+import io.lazuli.kernel.files.Sha256;
 import io.lazuli.storage.workflow.proto.Head;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.stream.Stream;
 
 /** A name, a tag or a parent by which workflows are indexed, as the start of its SHA-256. A durable format. */
@@ -35,12 +33,7 @@ public record Term(long high, long low) {
     }
 
     private static Term of(String text) {
-        try {
-            ByteBuffer digest =
-                    ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-            return new Term(digest.getLong(), digest.getLong());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        ByteBuffer digest = ByteBuffer.wrap(Sha256.bytesOf(text));
+        return new Term(digest.getLong(), digest.getLong());
     }
 }

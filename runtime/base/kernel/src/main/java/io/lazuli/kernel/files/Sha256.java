@@ -1,11 +1,11 @@
-package io.lazuli.backup.pack;
+package io.lazuli.kernel.files;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** SHA-256 in lower-case hex. */
+/** SHA-256. A digest as text is in lower-case hex, and a text is hashed as UTF-8. */
 public final class Sha256 {
 
     private Sha256() {}
@@ -19,10 +19,20 @@ public final class Sha256 {
     }
 
     public static String of(byte[] bytes, int offset, int lengthBytes) {
+        MessageDigest sha256 = newDigest();
+        sha256.update(bytes, offset, lengthBytes);
+        return HexFormat.of().formatHex(sha256.digest());
+    }
+
+    /** The digest's 32 bytes. */
+    public static byte[] bytesOf(String text) {
+        return newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** For input that comes in parts. */
+    public static MessageDigest newDigest() {
         try {
-            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-            sha256.update(bytes, offset, lengthBytes);
-            return HexFormat.of().formatHex(sha256.digest());
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }
