@@ -26,7 +26,7 @@ public enum Prerequisite {
     DOTNET("Install the SDK of .NET with ASP.NET Core.", "dotnet --list-runtimes | grep AspNetCore"),
     FAKETIME("Install the package faketime.", "ls /usr/lib/*/faketime/libfaketimeMT.so.1"),
     GIT("Install the package git.", "command -v git"),
-    HUB("Install the packages iproute2, nftables and slirp4netns, and allow user namespaces and /dev/net/tun.",
+    ROUTER("Install the packages iproute2, nftables and slirp4netns, and allow user namespaces and /dev/net/tun.",
             "PATH=$PATH:/usr/sbin; command -v slirp4netns && test -w /dev/net/tun"
                     + " && unshare -rn sh -c 'ip link && nft list tables'"),
     IMAGE_TOOLS("Install the packages buildah, skopeo and docker-registry.",

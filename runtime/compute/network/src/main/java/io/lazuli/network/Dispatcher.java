@@ -46,13 +46,13 @@ final class Dispatcher extends ChannelInboundHandlerAdapter {
     private static final AdaptiveRecvByteBufAllocator READ_SIZES =
             new AdaptiveRecvByteBufAllocator(2 << 10, 16 << 10, StreamEnd.SOCKET_BUFFER_BYTES);
 
-    private final Hub hub;
+    private final SandboxRouter router;
     private final Surroundings node;
     private final RefusalLog log = new RefusalLog("sandbox");
     private final Map<String, NameTable> namesByProject = new ConcurrentHashMap<>();
 
-    Dispatcher(Hub hub, Surroundings node) {
-        this.hub = hub;
+    Dispatcher(SandboxRouter router, Surroundings node) {
+        this.router = router;
         this.node = node;
     }
 
@@ -60,7 +60,7 @@ final class Dispatcher extends ChannelInboundHandlerAdapter {
         Optional<PrivateName> name = PrivateName.parse(text, caller.deployment())
                 .filter(parsed -> ownerOf(caller, parsed).isPresent()).or(() -> byAlias(caller, text));
         if (name.isEmpty()) {
-            return hub.reach().resolveOther(caller, text);
+            return router.reach().resolveOther(caller, text);
         }
         return namesOf(caller).addressOf(name.get()).<Resolution>map(address -> new Resolution.Found(List.of(address)))
                 .orElse(Resolution.Other.FAILED);
@@ -82,24 +82,24 @@ final class Dispatcher extends ChannelInboundHandlerAdapter {
     }
 
     private NameTable namesOf(Caller caller) {
-        return namesByProject.computeIfAbsent(caller.project(), project -> new NameTable(hub.plan));
+        return namesByProject.computeIfAbsent(caller.project(), project -> new NameTable(router.plan));
     }
 
     /** The project of a role that the caller may know of. */
     private Optional<String> ownerOf(Caller caller, PrivateName name) {
         return node.gateway().get().find(caller, name.deployment(), name.role()).map(Exposure::project)
-                .filter(owner -> hub.reach().shows(caller, owner, name));
+                .filter(owner -> router.reach().shows(caller, owner, name));
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         SocketChannel channel = (SocketChannel) accepted;
-        SandboxLink link = hub.linkAt(channel.remoteAddress().getAddress()).orElse(null);
+        SandboxLink link = router.linkAt(channel.remoteAddress().getAddress()).orElse(null);
         if (link == null || link.connections.size() >= node.settings().maxConnections()) {
             refuse(channel, link == null ? "its sandbox has ended" : nameOf(link) + " has lazuli.network.max-connections");
         } else if (link.build) {
             toNode(channel, link);
-        } else if (hub.plan.names().contains(channel.localAddress().getAddress())) {
+        } else if (router.plan.names().contains(channel.localAddress().getAddress())) {
             toRole(channel, link);
         } else if (channel.localAddress().equals(node.gatewayAddress())) {
             track(channel, link, () -> true);
@@ -113,21 +113,21 @@ final class Dispatcher extends ChannelInboundHandlerAdapter {
         InetSocketAddress destination = channel.localAddress();
         namesOf(link.caller).nameAt(destination.getAddress()).flatMap(name -> ownerOf(link.caller, name)
                         .map(owner -> new Target(owner, name.deployment(), name.role(), name.index(), destination.getPort())))
-                .filter(target -> hub.reach().allows(link.caller, target)).ifPresentOrElse(target -> {
-                    track(channel, link, () -> hub.reach().allows(link.caller, target));
+                .filter(target -> router.reach().allows(link.caller, target)).ifPresentOrElse(target -> {
+                    track(channel, link, () -> router.reach().allows(link.caller, target));
                     node.gateway().get().accept(channel, link.caller, target);
                 }, () -> refuse(channel, nameOf(link) + " may reach no role at " + destination));
     }
 
     private void toNode(SocketChannel channel, SandboxLink link) {
         InetSocketAddress destination = channel.localAddress();
-        boolean toNameServer = destination.getAddress().equals(hub.plan.hub());
+        boolean toNameServer = destination.getAddress().equals(router.plan.router());
         BooleanSupplier allowed = () -> toNameServer || link.served().contains(destination);
         if (!allowed.getAsBoolean()) {
             refuse(channel, nameOf(link) + " may reach no service at " + destination);
             return;
         }
-        Optional<Runnable> release = hub.sockets.tryAcquireForConnection(link.caller, hub.reach());
+        Optional<Runnable> release = router.sockets.tryAcquireForConnection(link.caller, router.reach());
         if (release.isEmpty()) {
             refuse(channel, "the node has too few file descriptors");
             return;
@@ -136,9 +136,9 @@ final class Dispatcher extends ChannelInboundHandlerAdapter {
         track(channel, link, allowed);
         if (toNameServer) {
             link.nameServer.serve(channel);
-            hub.loops.register(channel);
+            router.loops.register(channel);
         } else {
-            EventLoop loop = hub.loops.next();
+            EventLoop loop = router.loops.next();
             loop.execute(() -> toService(channel, link, loop));
         }
     }
@@ -146,7 +146,7 @@ final class Dispatcher extends ChannelInboundHandlerAdapter {
     /** It runs on the loop, so neither channel reads before it has its handler. */
     private void toService(SocketChannel channel, SandboxLink link, EventLoop loop) {
         InetAddress address = channel.localAddress().getAddress();
-        boolean marked = address instanceof Inet4Address && hub.reach().isOfThisMachine(address);
+        boolean marked = address instanceof Inet4Address && router.reach().isOfThisMachine(address);
         new Bootstrap().group(loop).channel(EpollSocketChannel.class).disableResolver()
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .option(EpollChannelOption.IP_BIND_ADDRESS_NO_PORT, true).handler(new ChannelInboundHandlerAdapter())
@@ -157,7 +157,7 @@ final class Dispatcher extends ChannelInboundHandlerAdapter {
                         return;
                     }
                     SocketChannel service = (SocketChannel) connected.channel();
-                    if (hub.reach().nodes().contains(address) && node.isTrustedProxy(service.localAddress().getAddress())) {
+                    if (router.reach().nodes().contains(address) && node.isTrustedProxy(service.localAddress().getAddress())) {
                         service.close();
                         refuse(channel, "the node at " + address + " would take this node's address for a trusted proxy");
                     } else {
@@ -192,7 +192,7 @@ final class Dispatcher extends ChannelInboundHandlerAdapter {
         node.refusals().increment();
         log.refused(channel.remoteAddress(), reason);
         channel.config().setSoLinger(0);
-        hub.loops.register(channel).addListener(ChannelFutureListener.CLOSE);
+        router.loops.register(channel).addListener(ChannelFutureListener.CLOSE);
     }
 
     private static String nameOf(SandboxLink link) {

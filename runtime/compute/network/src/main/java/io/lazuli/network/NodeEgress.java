@@ -12,7 +12,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Provides {@link ProjectEgress}. It needs no hub, and reads nothing until it is asked. */
+/** Provides {@link ProjectEgress}. It needs no router, and reads nothing until it is asked. */
 public final class NodeEgress implements Service {
 
     @Override

@@ -39,15 +39,15 @@ public final class NodeNetworks implements Service {
                 endpoints.gatewayInside(), new InstanceConnector(settings.range()),
                 node.require(ClientPorts.class).descriptors(), new LongAdder(), node.machineClock());
         ImageRelay relay = node.own(new ImageRelay(node, surroundings.connector().toImages()));
-        HubNetworks networks = node.own(new HubNetworks(node, surroundings, endpoints, relay));
+        RouterNetworks networks = node.own(new RouterNetworks(node, surroundings, endpoints, relay));
         node.provide(SandboxNetworks.class, networks);
         node.provide(SandboxConnector.class, surroundings.connector());
-        node.provide(SandboxEgress.class, sandbox -> networks.hub().flatMap(hub -> hub.links().stream()
+        node.provide(SandboxEgress.class, sandbox -> networks.router().flatMap(router -> router.links().stream()
                 .filter(link -> link.caller.address().equals(sandbox)).findAny()
-                .flatMap(link -> hub.reach().egressOf(link.caller))));
+                .flatMap(link -> router.reach().egressOf(link.caller))));
         node.repeat(new Periodic.OnEveryNode("network-rules", RECONCILE_INTERVAL, networks::reconcile));
         node.metrics("networks", samples -> {
-            List<SandboxLink> links = networks.hub().map(Hub::links).orElse(List.of());
+            List<SandboxLink> links = networks.router().map(SandboxRouter::links).orElse(List.of());
             samples.flag("lazuli.network.problem", "Whether the node cannot make a network that a project needs",
                     !networks.problem().isEmpty());
             samples.gauge("lazuli.network.sandboxes", "Sandboxes with a network of their own", links.size());

@@ -5,8 +5,8 @@ import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.net.listen.SandboxClients;
 import io.lazuli.net.relay.StreamEnd;
-import io.lazuli.network.hub.Namespace;
 import io.lazuli.network.names.NameServer;
+import io.lazuli.network.router.Namespace;
 import io.lazuli.network.rules.RouteScripts;
 import io.lazuli.spec.role.RoleOptions;
 import io.netty.channel.Channel;
@@ -38,13 +38,13 @@ final class SandboxLink implements NetworkNamespace {
     /** Each with the condition under which it may go on. */
     final Map<Channel, BooleanSupplier> connections = new ConcurrentHashMap<>();
 
-    private final Hub hub;
+    private final SandboxRouter router;
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
     private volatile Set<InetSocketAddress> served = Set.of();
     private volatile OptionalLong closedAtNanos = OptionalLong.empty();
 
-    SandboxLink(Hub hub, int number, Namespace namespace, LinkSpec spec) {
-        this.hub = hub;
+    SandboxLink(SandboxRouter router, int number, Namespace namespace, LinkSpec spec) {
+        this.router = router;
         this.number = number;
         this.namespace = namespace;
         this.services = spec.services();
@@ -52,8 +52,8 @@ final class SandboxLink implements NetworkNamespace {
         this.options = spec.options();
         this.caller = spec.caller().apply(SandboxClients.shownOf(number));
         this.nameServer = new NameServer(
-                name -> build ? hub.reach().resolveOther(caller, name) : hub.dispatcher.resolve(caller, name),
-                () -> hub.reach().resolver().servers(), () -> hub.sockets.tryAcquireForQuery(caller, hub.reach()));
+                name -> build ? router.reach().resolveOther(caller, name) : router.dispatcher.resolve(caller, name),
+                () -> router.reach().resolver().servers(), () -> router.sockets.tryAcquireForQuery(caller, router.reach()));
     }
 
     /** The destinations for which the node takes its connections. */
@@ -94,7 +94,7 @@ final class SandboxLink implements NetworkNamespace {
     }
 
     boolean isClosedFor(Duration time) {
-        return closedAtNanos.stream().anyMatch(atNanos -> hub.clock.nanos() - atNanos >= time.toNanos());
+        return closedAtNanos.stream().anyMatch(atNanos -> router.clock.nanos() - atNanos >= time.toNanos());
     }
 
     /** Ends its connections, and its code if that still runs. */
@@ -117,13 +117,13 @@ final class SandboxLink implements NetworkNamespace {
 
     @Override
     public String resolverConfiguration() {
-        return hub.reach().resolver().inside(hub.plan.hub(), caller.deployment());
+        return router.reach().resolver().inside(router.plan.router(), caller.deployment());
     }
 
     @Override
     public synchronized void serve(int instancePort) {
         if (closedAtNanos.isEmpty()) {
-            hub.connector.register(instancePort, this);
+            router.connector.register(instancePort, this);
         }
     }
 
@@ -132,10 +132,10 @@ final class SandboxLink implements NetworkNamespace {
         return lost;
     }
 
-    /** The hub removes it a while later, so that what the code has sent last still arrives. */
+    /** The router removes it a while later, so that what the code has sent last still arrives. */
     @Override
     public synchronized void close() {
-        closedAtNanos = OptionalLong.of(hub.clock.nanos());
-        hub.connector.unregister(this);
+        closedAtNanos = OptionalLong.of(router.clock.nanos());
+        router.connector.unregister(this);
     }
 }

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * the team bravo is called at a constant rate, and its volume is stored after each attempt.
  */
 @Tag(Area.ACCESS)
-@Needs({Prerequisite.NAMESPACES, Prerequisite.HUB, Prerequisite.PYTHON, Prerequisite.CURL, Prerequisite.PERL,
+@Needs({Prerequisite.NAMESPACES, Prerequisite.ROUTER, Prerequisite.PYTHON, Prerequisite.CURL, Prerequisite.PERL,
         Prerequisite.LOOP_DEVICES, Prerequisite.BUBBLEWRAP, Prerequisite.UIDMAP, Prerequisite.RUNC, Prerequisite.BUSYBOX,
         Prerequisite.POSTGRESQL})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * own network, and all libraries come from mirrors with a password. Each test prints its times.
  */
 @Tag(Area.RECIPES)
-@Needs({Prerequisite.NAMESPACES, Prerequisite.HUB, Prerequisite.BUBBLEWRAP, Prerequisite.CURL, Prerequisite.GIT,
+@Needs({Prerequisite.NAMESPACES, Prerequisite.ROUTER, Prerequisite.BUBBLEWRAP, Prerequisite.CURL, Prerequisite.GIT,
         Prerequisite.NODE_JS, Prerequisite.PYTHON_LIBRARIES})
 @Timeout(value = 20, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FreshCloneIT {

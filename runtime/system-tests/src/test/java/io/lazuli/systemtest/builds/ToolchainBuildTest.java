@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One node builds in an image of BusyBox, in which scripts stand for Node.js and Java. */
 @Tag(Area.BUILDS)
-@Needs({Prerequisite.RUNC, Prerequisite.BUSYBOX, Prerequisite.BUBBLEWRAP, Prerequisite.USER_NAMESPACES, Prerequisite.HUB})
+@Needs({Prerequisite.RUNC, Prerequisite.BUSYBOX, Prerequisite.BUBBLEWRAP, Prerequisite.USER_NAMESPACES, Prerequisite.ROUTER})
 class ToolchainBuildTest {
 
     @AutoClose

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Images of buildah from a real registry, on three nodes of a plain {@code up} that are not root. Each test needs the former. */
 @Tag(Area.IMAGES)
-@Needs({Prerequisite.NAMESPACES, Prerequisite.HUB, Prerequisite.PYTHON, Prerequisite.CURL, Prerequisite.UIDMAP,
+@Needs({Prerequisite.NAMESPACES, Prerequisite.ROUTER, Prerequisite.PYTHON, Prerequisite.CURL, Prerequisite.UIDMAP,
         Prerequisite.IMAGE_TOOLS, Prerequisite.BUSYBOX, Prerequisite.NGINX, Prerequisite.REDIS, Prerequisite.RUNC,
         Prerequisite.BUBBLEWRAP})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

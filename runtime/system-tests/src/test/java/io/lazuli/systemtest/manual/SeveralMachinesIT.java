@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code init}, {@code join} and {@code leave} as root of machines that are namespaces. The steps are in a script. */
 @Tag(Area.MACHINES)
-@Needs({Prerequisite.NAMESPACES, Prerequisite.BUBBLEWRAP, Prerequisite.HUB, Prerequisite.PERL,
+@Needs({Prerequisite.NAMESPACES, Prerequisite.BUBBLEWRAP, Prerequisite.ROUTER, Prerequisite.PERL,
         Prerequisite.OVERLAYS, Prerequisite.SYSTEMD_ANALYZE, Prerequisite.CURL, Prerequisite.POSTGRESQL})
 class SeveralMachinesIT {
     private static final Path RUNTIME = Path.of("../../runtime").toAbsolutePath().normalize();

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * of project bravo. The same code runs as {@code control} on the shared network, and shows that each target is there.
  */
 @Tag(Area.NETWORKS)
-@Needs({Prerequisite.NAMESPACES, Prerequisite.BUBBLEWRAP, Prerequisite.HUB, Prerequisite.PYTHON, Prerequisite.CURL,
+@Needs({Prerequisite.NAMESPACES, Prerequisite.BUBBLEWRAP, Prerequisite.ROUTER, Prerequisite.PYTHON, Prerequisite.CURL,
         Prerequisite.POSTGRESQL})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OwnNetworkIT {
@@ -296,7 +296,7 @@ class OwnNetworkIT {
         Await.until("the way out is back", () -> outsideOf(A).equals(List.of(STAND_IN, STAND_IN, STAND_IN)));
         assertEquals(before, machine.inside(A, "shell", boot));
 
-        killChildOfNode("HubMain");
+        killChildOfNode("RouterMain");
         Await.until("the code has a new network", () -> machine.inside(A, "shell", boot).matches("(?!" + before + "$)\\d+")
                 && machine.inside(A, "ask", "echo", "22").equals("a/echo/0"));
         assertEquals(List.of(STAND_IN, STAND_IN, STAND_IN), outsideOf(A));

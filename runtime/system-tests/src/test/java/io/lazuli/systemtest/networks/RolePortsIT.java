@@ -31,7 +31,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Private and public ports on three nodes with TLS. The deployment {@code shop} has Redis, and a web role on each node. */
 @Tag(Area.NETWORKS)
-@Needs({Prerequisite.NAMESPACES, Prerequisite.BUBBLEWRAP, Prerequisite.HUB, Prerequisite.PYTHON, Prerequisite.CURL,
+@Needs({Prerequisite.NAMESPACES, Prerequisite.BUBBLEWRAP, Prerequisite.ROUTER, Prerequisite.PYTHON, Prerequisite.CURL,
         Prerequisite.REDIS})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

@@ -37,7 +37,7 @@ class ReleasedCloudIT {
 
     @Test
     @Tag(Area.PROMISES)
-    @Needs({Prerequisite.BUBBLEWRAP, Prerequisite.HUB, Prerequisite.NODE_JS, Prerequisite.POSTGRESQL_15, Prerequisite.RUNC,
+    @Needs({Prerequisite.BUBBLEWRAP, Prerequisite.ROUTER, Prerequisite.NODE_JS, Prerequisite.POSTGRESQL_15, Prerequisite.RUNC,
             Prerequisite.XZ})
     void aCloudOfFormat30ServesAllThatIsInItAndRunsItsRoles(@TempDir Path home) throws IOException, InterruptedException {
         try (LazuliCloud cloud = ReleasedCloud.unpack("format-30-three-nodes-killed.tar.xz")) {
@@ -54,7 +54,7 @@ class ReleasedCloudIT {
 
     @Test
     @Tag(Area.PROMISES)
-    @Needs({Prerequisite.BUBBLEWRAP, Prerequisite.HUB, Prerequisite.NODE_JS, Prerequisite.POSTGRESQL_15, Prerequisite.RUNC})
+    @Needs({Prerequisite.BUBBLEWRAP, Prerequisite.ROUTER, Prerequisite.NODE_JS, Prerequisite.POSTGRESQL_15, Prerequisite.RUNC})
     void aBackupOfFormat30BringsAllOfItsCloudBackAndReleasedPackagesRun(@TempDir Path backup, @TempDir Path home)
             throws IOException, InterruptedException {
         try (Cloud cloud = TestCloud.start(1)) {

@@ -160,7 +160,7 @@ public final class Workspace {
             if (!problem.isEmpty()) {
                 throw new BuildFailure("the node cannot make a network: " + problem);
             }
-            // The hub serves all sandboxes, so no change of it may be cut short.
+            // The router serves all sandboxes, so no change of it may be cut short.
             cancellation.forbidInterrupt();
             network = Optional.of(host.networks().openForBuild(job.tenancy(), key(), job.mirrors().endpoints()));
             cancellation.allowInterrupt();

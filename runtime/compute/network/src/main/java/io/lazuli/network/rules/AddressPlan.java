@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * How a node divides {@code lazuli.network.range}. None of these addresses is seen outside of its hub and sandboxes.
+ * How a node divides {@code lazuli.network.range}. None of these addresses is seen outside of its router and sandboxes.
  *
  * @param ipv6 whether sandboxes have IPv6 beyond their loopback
  */
@@ -17,7 +17,7 @@ public record AddressPlan(AddressRange range, boolean ipv6) {
     /** For each project. */
     public static final int MAX_NAMES = 8_192;
     public static final String UPLINK_DEVICE = "tap0";
-    /** Of the hub's listener for all that the node serves. */
+    /** Of the router's listener for all that the node serves. */
     public static final int LISTENER_PORT = 1_053;
     public static final int DNS_PORT = 53;
     /** Docker's name server, which the configuration of many images names. */
@@ -25,24 +25,24 @@ public record AddressPlan(AddressRange range, boolean ipv6) {
     public static final AddressRange RANGE_6 = AddressRange.parse("fd6c:617a:756c::/64").orElseThrow();
 
     private static final AddressRange RESERVED = AddressRange.parse("240.0.0.0/4").orElseThrow();
-    private static final int HUB = 257;
+    private static final int ROUTER = 257;
     private static final int CALLER = 258;
     private static final int PROBE = 259;
     private static final int FIRST_SANDBOX = 4_096;
     private static final int FIRST_NAME = 8_192;
 
-    /** The network between the hub and slirp4netns, in CIDR notation. */
+    /** The network between the router and slirp4netns, in CIDR notation. */
     public String uplink() {
         return range.addressAt(0).getHostAddress() + "/24";
     }
 
     /** Of the router and name server of all sandboxes. */
-    public InetAddress hub() {
-        return range.addressAt(HUB);
+    public InetAddress router() {
+        return range.addressAt(ROUTER);
     }
 
-    public InetAddress hub6() {
-        return RANGE_6.addressAt(HUB);
+    public InetAddress router6() {
+        return RANGE_6.addressAt(ROUTER);
     }
 
     /** From where connections to declared ports come. Servers trust their loopback and their own address. */
@@ -74,7 +74,7 @@ public record AddressPlan(AddressRange range, boolean ipv6) {
         return 2 + Math.floorMod(hash, (1 << RESERVED.hostBits()) - 2);
     }
 
-    /** The hub's end of the link to a sandbox. */
+    /** The router's end of the link to a sandbox. */
     static String device(int number) {
         return "s" + number;
     }

@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The commands of {@code ip} and the kernel's settings for a hub and its sandboxes. */
+/** The commands of {@code ip} and the kernel's settings for a router and its sandboxes. */
 public record RouteScripts(AddressPlan plan) {
 
     /** No packet leaves the machine as it is, and large ones cost slirp4netns less. */
@@ -22,13 +22,13 @@ public record RouteScripts(AddressPlan plan) {
     private static final List<String> LOOPBACK_ON_LINKS = List.of("ipv4/conf/all/route_localnet=1",
             "ipv4/conf/all/accept_local=1", "ipv4/conf/all/rp_filter=0", "ipv4/conf/default/rp_filter=0");
 
-    public List<String> hubSettings() {
+    public List<String> routerSettings() {
         return join(join(LOOPBACK_ON_LINKS, List.of("ipv4/ip_forward=1", "ipv4/conf/default/forwarding=1")),
                 ipv6("ipv6/conf/all/forwarding=1", "ipv6/conf/default/accept_dad=0"));
     }
 
-    /** Marked packets go to the hub's listener, whatever their destination. */
-    public List<String> hub(InetAddress own) {
+    /** Marked packets go to the router's listener, whatever their destination. */
+    public List<String> router(InetAddress own) {
         return List.of("link set lo up", "address add " + own.getHostAddress() + " dev lo",
                 "route add local default dev lo table 100", "rule add fwmark 1 lookup 100");
     }
@@ -40,7 +40,7 @@ public record RouteScripts(AddressPlan plan) {
     }
 
     /**
-     * The hub's side of a new sandbox. Both ends have the same hardware address, so they need no ARP.
+     * The router's side of a new sandbox. Both ends have the same hardware address, so they need no ARP.
      *
      * @param random makes that address, from which libraries derive ids
      */
@@ -62,21 +62,21 @@ public record RouteScripts(AddressPlan plan) {
     public List<String> sandbox(int number) {
         String own = plan.sandbox(number).getHostAddress();
         String callers = plan.caller().getHostAddress() + "/31";
-        String toHub = "route add default via " + plan.hub().getHostAddress() + " dev eth0 onlink src " + own;
+        String toRouter = "route add default via " + plan.router().getHostAddress() + " dev eth0 onlink src " + own;
         return join(List.of("link set lo up", "link set eth0 arp off up", "address add " + own + " dev eth0",
-                toHub, toHub + " table 100", "route add local " + callers + " dev lo",
+                toRouter, toRouter + " table 100", "route add local " + callers + " dev lo",
                 "rule add pref 10 from 127.0.0.0/8 lookup local", "rule add pref 11 from " + callers + " lookup local",
                 "rule add pref 100 lookup local", "rule del pref 0 lookup local"),
                 ipv6("address add " + plan.sandbox6(number).getHostAddress() + " dev eth0 nodad", "route add ::/0 dev eth0"));
     }
 
-    /** An image also reaches the hub's name server at Docker's address, by UDP. */
+    /** An image also reaches the router's name server at Docker's address, by UDP. */
     public List<String> image(int number) {
         return join(sandbox(number), List.of("rule add pref 50 to " + AddressPlan.DOCKER_DNS.getHostAddress()
                 + " ipproto 17 dport " + AddressPlan.DNS_PORT + " lookup 100"));
     }
 
-    /** Replaces the ports of a sandbox's loopback that lead to the hub. Its code can still listen on them. */
+    /** Replaces the ports of a sandbox's loopback that lead to the router. Its code can still listen on them. */
     public static List<String> steer(Set<InetSocketAddress> before, Set<InetSocketAddress> after) {
         return Stream.concat(rules("add", after, before), rules("del", before, after)).toList();
     }

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The packet filter of a hub, for {@code nft}. It judges every packet of a sandbox, so a change also cuts open connections.
+ * The packet filter of a router, for {@code nft}. It judges every packet of a sandbox, so a change also cuts open connections.
  *
  * <p>Without root a transaction must fit into a socket's buffer, which is 208 KiB by default. So a chain is named after its
  * rules and never changes. New chains are added first, and one small transaction then switches to them.
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 public record Ruleset(SequencedMap<String, List<String>> chains, List<String> services, List<String> projects,
         List<String> unlimited) {
 
-    /** Of a hub that has run {@link #base}. */
+    /** Of a router that has run {@link #base}. */
     public static final Ruleset EMPTY = new Ruleset(new LinkedHashMap<>(), List.of(), List.of(), List.of());
 
     /** slirp4netns keeps a UDP socket for 240 s after its last packet, so the flow must count for as long. */
@@ -66,7 +66,7 @@ public record Ruleset(SequencedMap<String, List<String>> chains, List<String> se
                 reject with icmpx type admin-prohibited
               }
               chain to_node {
-                meta nfproto ipv4 meta l4proto tcp notrack tproxy ip to $HUB:$PORT meta mark set 1 accept
+                meta nfproto ipv4 meta l4proto tcp notrack tproxy ip to $ROUTER:$PORT meta mark set 1 accept
                 $TPROXY_6
               }
               map services { type ifname : verdict; }
@@ -78,8 +78,8 @@ public record Ruleset(SequencedMap<String, List<String>> chains, List<String> se
                 ip6 saddr != $RANGE_6 drop
                 fib saddr . iif oif missing drop
                 ip daddr $NAMES goto to_node
-                ip daddr $HUB tcp dport 53 goto to_node
-                ip daddr $HUB notrack accept
+                ip daddr $ROUTER tcp dport 53 goto to_node
+                ip daddr $ROUTER notrack accept
                 ip daddr $DOCKER_DNS udp dport 53 notrack accept
                 iifname vmap @services
               }
@@ -88,7 +88,7 @@ public record Ruleset(SequencedMap<String, List<String>> chains, List<String> se
                 meta mark 1 accept
                 iifname "$UPLINK" icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept
                 iifname "$UPLINK" drop
-                ip daddr { $HUB, $DOCKER_DNS } udp dport 53 accept
+                ip daddr { $ROUTER, $DOCKER_DNS } udp dport 53 accept
                 goto refuse
               }
               chain output {
@@ -146,8 +146,8 @@ public record Ruleset(SequencedMap<String, List<String>> chains, List<String> se
      */
     public static String base(AddressPlan plan, int maxFlows, int maxSharedConnections) {
         return BASE.replace("$TPROXY_6", !plan.ipv6() ? "" : "meta nfproto ipv6 meta l4proto tcp notrack tproxy ip6 to ["
-                        + plan.hub6().getHostAddress() + "]:$PORT meta mark set 1 accept")
-                .replace("$HUB", plan.hub().getHostAddress()).replace("$PORT", Integer.toString(AddressPlan.LISTENER_PORT))
+                        + plan.router6().getHostAddress() + "]:$PORT meta mark set 1 accept")
+                .replace("$ROUTER", plan.router().getHostAddress()).replace("$PORT", Integer.toString(AddressPlan.LISTENER_PORT))
                 .replace("$DOCKER_DNS", AddressPlan.DOCKER_DNS.getHostAddress())
                 .replace("$UPLINK", AddressPlan.UPLINK_DEVICE).replace("$NAMES", plan.names().text())
                 .replace("$RANGE_6", AddressPlan.RANGE_6.text()).replace("$RANGE", plan.range().text())

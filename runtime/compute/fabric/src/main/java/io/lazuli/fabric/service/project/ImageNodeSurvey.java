@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** Asks the compute nodes what they lack for images. A trial starts a node's network hub, so clouds without images are spared. */
+/** Asks the compute nodes what they lack for images. A trial starts a node's router, so clouds without images are spared. */
 final class ImageNodeSurvey {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(4);

@@ -1,7 +1,7 @@
-package io.lazuli.network.hub;
+package io.lazuli.network.router;
 
 import com.sun.jna.LastErrorException;
-import io.lazuli.network.hub.HubMessage.Verb;
+import io.lazuli.network.router.RouterMessage.Verb;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -27,24 +27,24 @@ import java.util.concurrent.TimeUnit;
  * node cannot do this itself. It decides nothing, sees no traffic, and ends with its standard input. A network namespace belongs
  * to a thread, and passes to the processes that the thread starts.
  */
-public final class HubMain {
+public final class RouterMain {
 
     private static final long COMMAND_TIMEOUT_SECONDS = 20;
     private static final int MAX_COMPLAINT_BYTES = 400;
     private static final String OWN_NAMESPACE = "/proc/thread-self/ns/net";
 
     private final Libc libc;
-    private final int hub;
+    private final int router;
     private final DataOutputStream answers =
             new DataOutputStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
 
-    private HubMain() throws IOException {
+    private RouterMain() throws IOException {
         libc = Libc.load();
-        hub = libc.open(OWN_NAMESPACE, Libc.O_CLOEXEC);
+        router = libc.open(OWN_NAMESPACE, Libc.O_CLOEXEC);
     }
 
     public static void main(String[] arguments) throws IOException {
-        new HubMain().serve(new DataInputStream(System.in));
+        new RouterMain().serve(new DataInputStream(System.in));
     }
 
     /** Connections wait for sockets, so slow requests have another thread. The node sends those one at a time. */
@@ -52,7 +52,7 @@ public final class HubMain {
         Executor slow = Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
         try {
             while (true) {
-                HubMessage request = HubMessage.read(requests);
+                RouterMessage request = RouterMessage.read(requests);
                 if (request.verb() == Verb.SOCKETS || request.verb() == Verb.CLOSE) {
                     answer(request);
                 } else {
@@ -64,13 +64,13 @@ public final class HubMain {
         }
     }
 
-    private void answer(HubMessage request) {
-        HubMessage answer;
+    private void answer(RouterMessage request) {
+        RouterMessage answer;
         try {
-            libc.setns(request.namespace() == HubMessage.HUB ? hub : request.namespace(), Libc.CLONE_NEWNET);
-            answer = new HubMessage(request.id(), Verb.DONE, HubMessage.HUB, perform(request));
+            libc.setns(request.namespace() == RouterMessage.ROUTER ? router : request.namespace(), Libc.CLONE_NEWNET);
+            answer = new RouterMessage(request.id(), Verb.DONE, RouterMessage.ROUTER, perform(request));
         } catch (IOException | InterruptedException | RuntimeException e) {
-            answer = new HubMessage(request.id(), Verb.FAILED, HubMessage.HUB, List.of(String.valueOf(e.getMessage())));
+            answer = new RouterMessage(request.id(), Verb.FAILED, RouterMessage.ROUTER, List.of(String.valueOf(e.getMessage())));
         }
         synchronized (answers) {
             try {
@@ -81,7 +81,7 @@ public final class HubMain {
         }
     }
 
-    private List<String> perform(HubMessage request) throws IOException, InterruptedException {
+    private List<String> perform(RouterMessage request) throws IOException, InterruptedException {
         List<String> words = request.words();
         List<String> descriptors = new ArrayList<>();
         switch (request.verb()) {
@@ -103,7 +103,7 @@ public final class HubMain {
         return descriptors;
     }
 
-    private void addSockets(HubMessage request, List<String> descriptors) {
+    private void addSockets(RouterMessage request, List<String> descriptors) {
         try {
             while (descriptors.size() < request.number(2)) {
                 descriptors.add(Integer.toString(

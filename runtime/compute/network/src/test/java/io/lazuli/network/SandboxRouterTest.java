@@ -61,10 +61,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Real namespaces around a stand-in for the gateway. No project has a way out, so no packet leaves the hub. */
-@Needs({Prerequisite.HUB, Prerequisite.PERL})
+/** Real namespaces around a stand-in for the gateway. No project has a way out, so no packet leaves the router. */
+@Needs({Prerequisite.ROUTER, Prerequisite.PERL})
 @Timeout(120)
-class HubTest {
+class SandboxRouterTest {
 
     private static final int INSTANCE_PORT = 20_001;
     private static final int DECLARED_PORT = 22;
@@ -89,20 +89,20 @@ class HubTest {
             new InstanceConnector(SETTINGS.range()), new DescriptorBudget(), new LongAdder(), Clock.system());
     private ServerSocket service;
     private String serviceAddress;
-    private Hub hub;
+    private SandboxRouter router;
 
     @BeforeEach
     void start() throws IOException {
         service = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
         serviceAddress = "127.0.0.1:" + service.getLocalPort();
-        hub = Hub.start(node, reach());
+        router = SandboxRouter.start(node, reach());
     }
 
     @AfterEach
     void stop() throws IOException {
         processes.forEach(Process::destroyForcibly);
         service.close();
-        hub.close();
+        router.close();
     }
 
     @Test
@@ -134,7 +134,7 @@ class HubTest {
     }
 
     @Test
-    void onlyTheNodeReachesAnInstanceAndOnlyWhileItsHubLives() throws Exception {
+    void onlyTheNodeReachesAnInstanceAndOnlyWhileItsRouterLives() throws Exception {
         SandboxLink link = open("a");
         link.serve(INSTANCE_PORT);
         listen(link, "127.0.0.1:" + INSTANCE_PORT, "127.0.0.1:" + DECLARED_PORT, "0.0.0.0:8080");
@@ -143,19 +143,19 @@ class HubTest {
 
         for (int round = 0; round < 20; round++) {
             assertEquals("127.0.0.1", seenBy(INSTANCE_PORT));
-            assertEquals(hub.plan.caller().getHostAddress(), seenBy(DECLARED_PORT));
+            assertEquals(router.plan.caller().getHostAddress(), seenBy(DECLARED_PORT));
         }
         assertThrows(IOException.class, () -> seenBy(8080));
         SandboxConnector plainRelay = node.connector().toImages();
-        assertFalse(plainRelay.connect(hub.loops.next(), "of-a", INSTANCE_PORT, INSTANCE_PORT).await().isSuccess());
-        assertEquals("refused", call(neighbour, hub.plan.sandbox(link.number).getHostAddress() + ":8080"));
-        assertEquals("refused", call(neighbour, hub.plan.hub().getHostAddress() + ":" + AddressPlan.LISTENER_PORT));
+        assertFalse(plainRelay.connect(router.loops.next(), "of-a", INSTANCE_PORT, INSTANCE_PORT).await().isSuccess());
+        assertEquals("refused", call(neighbour, router.plan.sandbox(link.number).getHostAddress() + ":8080"));
+        assertEquals("refused", call(neighbour, router.plan.router().getHostAddress() + ":" + AddressPlan.LISTENER_PORT));
 
-        assertFalse(node.connector().connect(hub.loops.next(), "of-b", INSTANCE_PORT, INSTANCE_PORT).await().isSuccess());
+        assertFalse(node.connector().connect(router.loops.next(), "of-b", INSTANCE_PORT, INSTANCE_PORT).await().isSuccess());
 
-        hub.close();
+        router.close();
         link.lost().toCompletableFuture().get();
-        assertFalse(hub.isAlive());
+        assertFalse(router.isAlive());
     }
 
     @Test
@@ -163,7 +163,7 @@ class HubTest {
         SandboxLink own = open("a");
         SandboxLink other = open("b");
         assertEquals("a reaches redis:6379", call(own, addressOf(own, "redis") + ":6379"));
-        assertEquals(Resolution.Other.UNKNOWN, hub.dispatcher.resolve(other.caller, "redis.of-a.internal"));
+        assertEquals(Resolution.Other.UNKNOWN, router.dispatcher.resolve(other.caller, "redis.of-a.internal"));
         assertFalse(call(other, addressOf(own, "redis") + ":6379").contains("reaches"));
 
         change("a", List.of(), List.of(new ProjectNetwork.SharedPort("of-a", "redis", 6379, "b")));
@@ -175,7 +175,7 @@ class HubTest {
     @Test
     void aBuildReachesItsMirrorButNoRoleOfItsProject() throws Exception {
         String redis = addressOf(open("a"), "redis") + ":6379";
-        SandboxLink build = hub.open(LinkSpec.ofBuild(new Tenancy("a", "", true, true), InstanceKey.parse("of-a/build/0"),
+        SandboxLink build = router.open(LinkSpec.ofBuild(new Tenancy("a", "", true, true), InstanceKey.parse("of-a/build/0"),
                 Set.of(HostPort.parse(serviceAddress))), this::reach);
 
         Process client = run(build, "perl", "-e", CLIENT, serviceAddress, "0");
@@ -190,7 +190,7 @@ class HubTest {
     void anImageKeepsItsWebPortEvenIfAServiceHasThatNumber() throws Exception {
         SandboxLink link = openImage();
         listen(link, "0.0.0.0:" + service.getLocalPort(), "0.0.0.0:80", "127.0.0.1:2019");
-        String caller = hub.plan.caller().getHostAddress();
+        String caller = router.plan.caller().getHostAddress();
 
         assertEquals(caller, seenBy(INSTANCE_PORT));
         assertEquals("127.0.0.1", call(link, serviceAddress));
@@ -210,7 +210,7 @@ class HubTest {
             String answer = output(run(link, "/bin/busybox", "nslookup", name, "127.0.0.11"));
             assertTrue(answer.contains(addressOf(link, "redis")), answer);
         }
-        assertEquals(Resolution.Other.UNKNOWN, hub.dispatcher.resolve(open("b").caller, "my_cache.local.of-a.internal"));
+        assertEquals(Resolution.Other.UNKNOWN, router.dispatcher.resolve(open("b").caller, "my_cache.local.of-a.internal"));
     }
 
     @Test
@@ -230,13 +230,13 @@ class HubTest {
 
     private void change(String project, List<Destination> opened, List<ProjectNetwork.SharedPort> shared) throws IOException {
         projects.put(project, new ProjectNetwork(Optional.of(List.of()), opened, shared));
-        hub.apply(this::reach);
+        router.apply(this::reach);
     }
 
     private SandboxLink open(String project, HostPort... services) throws IOException {
         RoleOptions options =
                 RoleOptions.NONE.withNetwork(new NetworkOptions(Map.of("ssh", DECLARED_PORT), List.of(), false, List.of()));
-        return hub.open(LinkSpec.of(new InstanceSpec(InstanceKey.parse("of-" + project + "/web/0"), 1, "", RoleKind.WEB, "",
+        return router.open(LinkSpec.of(new InstanceSpec(InstanceKey.parse("of-" + project + "/web/0"), 1, "", RoleKind.WEB, "",
                 Isolation.PROCESS, Map.of(), 1, 1, options).withTenancy(new Tenancy(project, "", true, true)),
                 Set.of(services)), this::reach);
     }
@@ -246,18 +246,18 @@ class HubTest {
                 ImageHealth.OF_IMAGE, Map.of(), true, List.of(), List.of());
         InstanceSpec spec = new InstanceSpec(InstanceKey.parse("of-a/web/0"), 1, "", RoleKind.WEB, "", Isolation.PROCESS,
                 Map.of(), 1, 1, RoleOptions.NONE.withImage(image)).withTenancy(new Tenancy("a", "", false));
-        SandboxLink link = hub.open(LinkSpec.of(spec, Set.of(HostPort.parse(serviceAddress))), this::reach);
+        SandboxLink link = router.open(LinkSpec.of(spec, Set.of(HostPort.parse(serviceAddress))), this::reach);
         link.serve(INSTANCE_PORT);
         return link;
     }
 
     private String addressOf(SandboxLink link, String name) {
-        return ((Resolution.Found) hub.dispatcher.resolve(link.caller, name)).addresses().iterator().next().getHostAddress();
+        return ((Resolution.Found) router.dispatcher.resolve(link.caller, name)).addresses().iterator().next().getHostAddress();
     }
 
     private String seenBy(int port) throws Exception {
-        try (Socket socket =
-                ProbeSocket.open(hub.loops.next(), loop -> node.connector().connect(loop, "of-a", INSTANCE_PORT, port), 60_000)) {
+        try (Socket socket = ProbeSocket.open(router.loops.next(),
+                loop -> node.connector().connect(loop, "of-a", INSTANCE_PORT, port), 60_000)) {
             socket.setSoTimeout(60_000);
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
@@ -305,7 +305,7 @@ class HubTest {
         @Override
         public void accept(Channel channel, Caller caller, Target target) {
             String text = caller.project() + " reaches " + target.role() + ":" + target.port();
-            hub.loops.register(channel).addListener(registered -> channel
+            router.loops.register(channel).addListener(registered -> channel
                     .writeAndFlush(Unpooled.copiedBuffer(text, StandardCharsets.UTF_8)).addListener(ChannelFutureListener.CLOSE));
         }
 

@@ -1,4 +1,4 @@
-package io.lazuli.network.hub;
+package io.lazuli.network.router;
 
 import com.sun.jna.LastErrorException;
 import com.sun.jna.Library;

@@ -1,4 +1,4 @@
-package io.lazuli.network.hub;
+package io.lazuli.network.router;
 
 import io.lazuli.network.rules.AddressPlan;
 import io.lazuli.network.rules.RouteScripts;
@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The way out of a hub: slirp4netns turns its packets into sockets of the machine. It ends with this JVM at the latest. */
+/** The way out of a router: slirp4netns turns its packets into sockets of the machine. It ends with this JVM at the latest. */
 public final class Uplink implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Uplink.class);
@@ -22,15 +22,15 @@ public final class Uplink implements AutoCloseable {
     private final Process process;
     private volatile String complaint = "";
 
-    /** Returns when the hub has its default routes. */
-    public Uplink(HubProcess hub, AddressPlan plan) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(hub.programs.setsid(), "/bin/sh", "-c", MOVE_STREAMS, "uplink",
-                hub.programs.slirp(), "--exit-fd=3", "--ready-fd=4", "--configure", "--mtu=" + RouteScripts.MTU_BYTES,
+    /** Returns when the router has its default routes. */
+    public Uplink(RouterProcess router, AddressPlan plan) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(router.programs.setsid(), "/bin/sh", "-c", MOVE_STREAMS, "uplink",
+                router.programs.slirp(), "--exit-fd=3", "--ready-fd=4", "--configure", "--mtu=" + RouteScripts.MTU_BYTES,
                 "--cidr=" + plan.uplink(), "--disable-host-loopback", "--disable-dns", "--enable-seccomp");
         if (plan.ipv6()) {
             builder.command().add("--enable-ipv6");
         }
-        builder.command().addAll(List.of(Long.toString(hub.pid()), AddressPlan.UPLINK_DEVICE));
+        builder.command().addAll(List.of(Long.toString(router.pid()), AddressPlan.UPLINK_DEVICE));
         builder.environment().clear();
         process = builder.start();
         CompletableFuture<Void> logged = CompletableFuture.runAsync(this::logErrors,
@@ -42,7 +42,7 @@ public final class Uplink implements AutoCloseable {
                 logged.completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
                 throw new IOException("slirp4netns does not start: " + complaint);
             }
-            hub.own().ip(new RouteScripts(plan).uplink());
+            router.own().ip(new RouteScripts(plan).uplink());
         } catch (IOException e) {
             close();
             throw e;

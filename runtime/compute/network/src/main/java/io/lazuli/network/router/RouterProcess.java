@@ -1,9 +1,9 @@
-package io.lazuli.network.hub;
+package io.lazuli.network.router;
 
 import com.sun.jna.LastErrorException;
 import com.sun.jna.Native;
 import io.lazuli.host.ids.IdSpace;
-import io.lazuli.network.hub.HubMessage.Verb;
+import io.lazuli.network.router.RouterMessage.Verb;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.File;
@@ -29,10 +29,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The node's end of a {@link HubMain}. Any thread. */
-public final class HubProcess implements AutoCloseable {
+/** The node's end of a {@link RouterMain}. Any thread. */
+public final class RouterProcess implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HubProcess.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RouterProcess.class);
     private static final int MAX_PENDING_REQUESTS = 4_096;
     private static final long TIMEOUT_SECONDS = 60;
     private static final int MAX_COMPLAINT_BYTES = 400;
@@ -42,18 +42,18 @@ public final class HubProcess implements AutoCloseable {
 
     final Programs programs;
     final Libc libc;
-    /** The hub's user namespace lies below it, so that the runs of images can enter their networks from there. */
+    /** The router's user namespace lies below it, so that the runs of images can enter their networks from there. */
     final IdSpace ids = IdSpace.get();
     private final Process process;
     private final DataOutputStream requests;
     private final ExecutorService writer =
-            Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("hub-requests").factory());
-    private final Map<Integer, CompletableFuture<HubMessage>> pending = new ConcurrentHashMap<>();
+            Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("router-requests").factory());
+    private final Map<Integer, CompletableFuture<RouterMessage>> pending = new ConcurrentHashMap<>();
     private final AtomicInteger lastId = new AtomicInteger();
     private final CompletableFuture<String> ended = new CompletableFuture<>();
 
     /** Starts the process in new user and network namespaces, and in a session that a terminal's signals do not reach. */
-    public HubProcess(Programs programs) throws IOException {
+    public RouterProcess(Programs programs) throws IOException {
         this.programs = programs;
         this.libc = Libc.load();
         ProcessBuilder builder = new ProcessBuilder(programs.setsid());
@@ -63,11 +63,11 @@ public final class HubProcess implements AutoCloseable {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         builder.command().addAll(JVM_OPTIONS);
         builder.command().addAll(List.of("-Djna.tmpdir=" + System.getProperty("jna.tmpdir"),
-                "-cp", jarOf(HubMain.class) + File.pathSeparator + jarOf(Native.class), HubMain.class.getName()));
+                "-cp", jarOf(RouterMain.class) + File.pathSeparator + jarOf(Native.class), RouterMain.class.getName()));
         builder.environment().keySet().retainAll(Set.of("LANG", "LC_ALL", "LC_CTYPE"));
         this.process = builder.start();
         this.requests = new DataOutputStream(process.getOutputStream());
-        Thread.ofPlatform().daemon().name("hub-answers").start(this::readAnswers);
+        Thread.ofPlatform().daemon().name("router-answers").start(this::readAnswers);
     }
 
     private static Path jarOf(Class<?> member) {
@@ -76,12 +76,12 @@ public final class HubProcess implements AutoCloseable {
 
     /** The network namespace to which all others are linked. */
     public Namespace own() {
-        return new Namespace(this, HubMessage.HUB);
+        return new Namespace(this, RouterMessage.ROUTER);
     }
 
     /** Makes an empty one. It blocks. */
     public Namespace newNamespace() throws IOException {
-        return new Namespace(this, await(ask(Verb.UNSHARE, HubMessage.HUB, List.of())).number(0));
+        return new Namespace(this, await(ask(Verb.UNSHARE, RouterMessage.ROUTER, List.of())).number(0));
     }
 
     public long pid() {
@@ -98,12 +98,12 @@ public final class HubProcess implements AutoCloseable {
     }
 
     /** Requests are taken in the order of these calls. Only sockets are asked for without waiting, so they have the limit. */
-    CompletableFuture<HubMessage> ask(Verb verb, int namespace, List<String> words) {
+    CompletableFuture<RouterMessage> ask(Verb verb, int namespace, List<String> words) {
         if (verb == Verb.SOCKETS && pending.size() >= MAX_PENDING_REQUESTS) {
             return CompletableFuture.failedFuture(new IOException("the node's network hub is busy"));
         }
-        HubMessage request = new HubMessage(lastId.incrementAndGet(), verb, namespace, words);
-        CompletableFuture<HubMessage> answer = new CompletableFuture<>();
+        RouterMessage request = new RouterMessage(lastId.incrementAndGet(), verb, namespace, words);
+        CompletableFuture<RouterMessage> answer = new CompletableFuture<>();
         pending.put(request.id(), answer);
         try {
             writer.execute(() -> write(request));
@@ -114,7 +114,7 @@ public final class HubProcess implements AutoCloseable {
         return answer;
     }
 
-    /** A hub that does not answer is ended, because its state is not known any more. */
+    /** A router that does not answer is ended, because its state is not known any more. */
     <T> T await(CompletableFuture<T> answer) throws IOException {
         try {
             return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -130,7 +130,7 @@ public final class HubProcess implements AutoCloseable {
     }
 
     /** Moves the descriptors that an answer names into this process. */
-    List<DetachedSocket> take(HubMessage answer) {
+    List<DetachedSocket> take(RouterMessage answer) {
         List<DetachedSocket> sockets = new ArrayList<>();
         int handle = -1;
         try {
@@ -145,11 +145,11 @@ public final class HubProcess implements AutoCloseable {
             throw new CompletionException(new IOException("pidfd_getfd has failed: " + e.getMessage(), e));
         } finally {
             libc.close(handle);
-            var unused = ask(Verb.CLOSE, HubMessage.HUB, answer.words());
+            var unused = ask(Verb.CLOSE, RouterMessage.ROUTER, answer.words());
         }
     }
 
-    private void write(HubMessage request) {
+    private void write(RouterMessage request) {
         try {
             request.write(requests);
         } catch (IOException e) {
@@ -160,8 +160,8 @@ public final class HubProcess implements AutoCloseable {
     private void readAnswers() {
         try (DataInputStream answers = new DataInputStream(process.getInputStream())) {
             while (true) {
-                HubMessage answer = HubMessage.read(answers);
-                CompletableFuture<HubMessage> waiting = pending.remove(answer.id());
+                RouterMessage answer = RouterMessage.read(answers);
+                CompletableFuture<RouterMessage> waiting = pending.remove(answer.id());
                 if (answer.verb() == Verb.DONE) {
                     waiting.complete(answer);
                 } else {

@@ -1,4 +1,4 @@
-package io.lazuli.network.hub;
+package io.lazuli.network.router;
 
 import io.netty.channel.unix.UnixChannel;
 import java.util.function.Supplier;

@@ -1,4 +1,4 @@
-package io.lazuli.network.hub;
+package io.lazuli.network.router;
 
 import io.netty.channel.epoll.Epoll;
 import java.io.IOException;

@@ -27,10 +27,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts the node's {@link Hub} at first need and after its end, and keeps its rules current. Any thread. */
-final class HubNetworks implements SandboxNetworks, AutoCloseable {
+/** Starts the node's {@link SandboxRouter} at first need and after its end, and keeps its rules current. Any thread. */
+final class RouterNetworks implements SandboxNetworks, AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HubNetworks.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RouterNetworks.class);
     private static final String WARNING = "network";
     /** So a node notices that a program was installed. */
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
@@ -42,7 +42,7 @@ final class HubNetworks implements SandboxNetworks, AutoCloseable {
     private final NodeEndpoints endpoints;
     private final ImageRelay relay;
     private final ReachReader reader;
-    private volatile Optional<Hub> hub = Optional.empty();
+    private volatile Optional<SandboxRouter> router = Optional.empty();
     private volatile String problem = "";
     private volatile long retryDueNanos;
     private volatile Runnable listener = () -> { };
@@ -50,7 +50,7 @@ final class HubNetworks implements SandboxNetworks, AutoCloseable {
     /** Guarded by this object. */
     private CompletableFuture<String> trial = CompletableFuture.completedFuture("");
 
-    HubNetworks(ServiceContext node, Surroundings surroundings, NodeEndpoints endpoints, ImageRelay relay) {
+    RouterNetworks(ServiceContext node, Surroundings surroundings, NodeEndpoints endpoints, ImageRelay relay) {
         this.node = node;
         this.surroundings = surroundings;
         this.endpoints = endpoints;
@@ -58,12 +58,12 @@ final class HubNetworks implements SandboxNetworks, AutoCloseable {
         this.reader = new ReachReader(node);
     }
 
-    Optional<Hub> hub() {
-        return hub.filter(Hub::isAlive);
+    Optional<SandboxRouter> router() {
+        return router.filter(SandboxRouter::isAlive);
     }
 
-    private Hub requireHub() throws IOException {
-        return hub().orElseThrow(() -> new IOException("the node's network hub has ended"));
+    private SandboxRouter requireRouter() throws IOException {
+        return router().orElseThrow(() -> new IOException("the node's network hub has ended"));
     }
 
     @Override
@@ -87,14 +87,14 @@ final class HubNetworks implements SandboxNetworks, AutoCloseable {
     private String findProblem() {
         try {
             endpoints.requireSafe(surroundings);
-            if (hub().isEmpty()) {
+            if (router().isEmpty()) {
                 reader.readAddresses();
-                hub = Optional.of(Hub.start(surroundings, reader.newest()));
+                router = Optional.of(SandboxRouter.start(surroundings, reader.newest()));
             }
             if (closed) {
                 close();
             }
-            requireHub().keepUplink();
+            requireRouter().keepUplink();
             return note("");
         } catch (IOException | RuntimeException e) {
             LOG.debug("This node cannot make a network", e);
@@ -128,8 +128,8 @@ final class HubNetworks implements SandboxNetworks, AutoCloseable {
         return CompletableFuture.runAsync(() -> {
             try {
                 reader.readPolicy();
-                if (hub().isPresent()) {
-                    requireHub().apply(reader::newest);
+                if (router().isPresent()) {
+                    requireRouter().apply(reader::newest);
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e.getMessage(), e);
@@ -142,7 +142,7 @@ final class HubNetworks implements SandboxNetworks, AutoCloseable {
         if (!problem.isEmpty() && surroundings.clock().nanos() - retryDueNanos >= 0) {
             note(Blocking.await(tryOne()));
         }
-        hub().ifPresent(running -> {
+        router().ifPresent(running -> {
             try {
                 reader.readAddresses();
                 readPolicyOrKeepIt();
@@ -192,11 +192,11 @@ final class HubNetworks implements SandboxNetworks, AutoCloseable {
     private SandboxLink link(Tenancy tenancy, LinkSpec spec) throws IOException {
         if (!reader.knows(tenancy)) {
             reader.readPolicy();
-        } else if (requireHub().links().isEmpty()) {
+        } else if (requireRouter().links().isEmpty()) {
             readPolicyOrKeepIt();
         }
         reader.addServices(spec.services());
-        return requireHub().open(spec, reader::newest);
+        return requireRouter().open(spec, reader::newest);
     }
 
     @Override
@@ -206,13 +206,13 @@ final class HubNetworks implements SandboxNetworks, AutoCloseable {
 
     @Override
     public Socket probe(int instancePort, int port, int timeoutMillis) throws IOException {
-        return ProbeSocket.open(requireHub().loops.next(),
+        return ProbeSocket.open(requireRouter().loops.next(),
                 loop -> surroundings.connector().probe(loop, instancePort, port, timeoutMillis), timeoutMillis);
     }
 
     @Override
     public void close() {
         closed = true;
-        hub.ifPresent(Hub::close);
+        router.ifPresent(SandboxRouter::close);
     }
 }

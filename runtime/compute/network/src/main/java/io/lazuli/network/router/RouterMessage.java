@@ -1,4 +1,4 @@
-package io.lazuli.network.hub;
+package io.lazuli.network.router;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A request to a {@link HubMain}, or its answer. Both ends are of the same build.
+ * A request to a {@link RouterMain}, or its answer. Both ends are of the same build.
  *
- * @param namespace the hub's descriptor of the network namespace that is meant, or {@link #HUB}
+ * @param namespace the router's descriptor of the network namespace that is meant, or {@link #ROUTER}
  */
-record HubMessage(int id, Verb verb, int namespace, List<String> words) {
+record RouterMessage(int id, Verb verb, int namespace, List<String> words) {
 
-    static final int HUB = -1;
+    static final int ROUTER = -1;
 
     enum Verb {
         /** Makes a network namespace, and answers with its descriptor. */
@@ -31,7 +31,7 @@ record HubMessage(int id, Verb verb, int namespace, List<String> words) {
         FAILED
     }
 
-    static HubMessage read(DataInputStream in) throws IOException {
+    static RouterMessage read(DataInputStream in) throws IOException {
         int id = in.readInt();
         Verb verb = Verb.valueOf(in.readUTF());
         int namespace = in.readInt();
@@ -39,7 +39,7 @@ record HubMessage(int id, Verb verb, int namespace, List<String> words) {
         for (int left = in.readInt(); left > 0; left--) {
             words.add(new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8));
         }
-        return new HubMessage(id, verb, namespace, words);
+        return new RouterMessage(id, verb, namespace, words);
     }
 
     void write(DataOutputStream out) throws IOException {

@@ -1,11 +1,11 @@
 package io.lazuli.network;
 
 import io.lazuli.kernel.Clock;
-import io.lazuli.network.hub.HubProcess;
-import io.lazuli.network.hub.Namespace;
-import io.lazuli.network.hub.Programs;
-import io.lazuli.network.hub.Uplink;
 import io.lazuli.network.names.NameServer;
+import io.lazuli.network.router.Namespace;
+import io.lazuli.network.router.Programs;
+import io.lazuli.network.router.RouterProcess;
+import io.lazuli.network.router.Uplink;
 import io.lazuli.network.rules.AddressPlan;
 import io.lazuli.network.rules.RouteScripts;
 import io.lazuli.network.rules.Ruleset;
@@ -36,9 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The network namespace that links the sandboxes of a node, for one life of its process. Synchronized methods block. */
-final class Hub implements AutoCloseable {
+final class SandboxRouter implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Hub.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SandboxRouter.class);
     private static final Duration LINGER = Duration.ofSeconds(10);
     private static final int MAX_EVENT_LOOPS = 8;
     private static final int MAX_FAILURES_IN_ROW = 5;
@@ -50,7 +50,7 @@ final class Hub implements AutoCloseable {
     final Dispatcher dispatcher;
     final EventLoopGroup loops;
 
-    private final HubProcess process;
+    private final RouterProcess process;
     private final RouteScripts scripts;
     private final Map<InetAddress, SandboxLink> linksByAddress = new ConcurrentHashMap<>();
     private final RandomGenerator random = new SecureRandom();
@@ -61,8 +61,8 @@ final class Hub implements AutoCloseable {
     private int failuresInRow;
     private int lastNumber;
 
-    private Hub(Surroundings node, Reach reach) throws IOException {
-        this.process = new HubProcess(Programs.find());
+    private SandboxRouter(Surroundings node, Reach reach) throws IOException {
+        this.process = new RouterProcess(Programs.find());
         this.reach = reach;
         this.plan = new AddressPlan(node.settings().range(), reach.own().stream().anyMatch(Inet6Address.class::isInstance));
         this.scripts = new RouteScripts(plan);
@@ -76,32 +76,32 @@ final class Hub implements AutoCloseable {
     }
 
     /** It blocks, and fails with a message for people if the machine cannot have one. */
-    static Hub start(Surroundings node, Reach reach) throws IOException {
-        Hub hub = new Hub(node, reach);
-        hub.process.ended().thenAccept(hub::release);
+    static SandboxRouter start(Surroundings node, Reach reach) throws IOException {
+        SandboxRouter router = new SandboxRouter(node, reach);
+        router.process.ended().thenAccept(router::release);
         try {
-            hub.setUp(node.settings());
-            return hub;
+            router.setUp(node.settings());
+            return router;
         } catch (IOException | RuntimeException e) {
-            hub.close();
+            router.close();
             throw e;
         }
     }
 
     private void setUp(NetworkSettings settings) throws IOException {
         Namespace own = process.own();
-        own.sysctl(scripts.hubSettings());
+        own.sysctl(scripts.routerSettings());
         own.nft(Ruleset.base(plan, settings.maxConnections(), settings.sharedConnections()));
         try {
             own.sysctl(Ruleset.FLOW_TIMEOUTS);
         } catch (IOException e) {
             LOG.info("This kernel keeps its own timeouts for UDP, so a sandbox can hold more sockets: {}", e.getMessage());
         }
-        for (InetAddress address : plan.ipv6() ? List.of(plan.hub(), plan.hub6()) : List.of(plan.hub())) {
-            own.ip(scripts.hub(address), address instanceof Inet6Address ? "-6" : "-4");
+        for (InetAddress address : plan.ipv6() ? List.of(plan.router(), plan.router6()) : List.of(plan.router())) {
+            own.ip(scripts.router(address), address instanceof Inet6Address ? "-6" : "-4");
             bind(own.newListener(address instanceof Inet6Address), dispatcher, address, AddressPlan.LISTENER_PORT);
         }
-        for (InetAddress address : List.of(plan.hub(), AddressPlan.DOCKER_DNS)) {
+        for (InetAddress address : List.of(plan.router(), AddressPlan.DOCKER_DNS)) {
             bind(own.newDatagramChannel(), NameServer.ofDatagrams(sender -> linkAt(sender).map(link -> link.nameServer)),
                     address, AddressPlan.DNS_PORT);
         }
@@ -110,7 +110,7 @@ final class Hub implements AutoCloseable {
         keepUplink();
     }
 
-    /** The node's user owns the hub's user namespace, and so may take low ports and foreign addresses there. */
+    /** The node's user owns the router's user namespace, and so may take low ports and foreign addresses there. */
     private void bind(Channel channel, ChannelHandler handler, InetAddress address, int port) {
         channel.pipeline().addLast(handler);
         loops.register(channel).syncUninterruptibly();

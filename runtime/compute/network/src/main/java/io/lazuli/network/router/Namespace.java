@@ -1,6 +1,6 @@
-package io.lazuli.network.hub;
+package io.lazuli.network.router;
 
-import io.lazuli.network.hub.HubMessage.Verb;
+import io.lazuli.network.router.RouterMessage.Verb;
 import io.netty.channel.Channel;
 import io.netty.channel.epoll.EpollDatagramChannel;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -14,66 +14,66 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-/** A network namespace that a {@link HubProcess} holds. Methods that throw {@link IOException} block. Any thread. */
+/** A network namespace that a {@link RouterProcess} holds. Methods that throw {@link IOException} block. Any thread. */
 public final class Namespace implements AutoCloseable {
 
-    /** So many sockets are fetched at once, so that most connections do not wait for the hub. */
+    /** So many sockets are fetched at once, so that most connections do not wait for the router. */
     private static final int SOCKET_BATCH = 8;
 
-    private final HubProcess hub;
+    private final RouterProcess router;
     private final int descriptor;
     /** Guarded by this object, as the next. */
     private final Deque<DetachedSocket> spare = new ArrayDeque<>();
     private boolean closed;
 
-    Namespace(HubProcess hub, int descriptor) {
-        this.hub = hub;
+    Namespace(RouterProcess router, int descriptor) {
+        this.router = router;
         this.descriptor = descriptor;
     }
 
     /** The file that stands for it. */
     public String path() {
-        return "/proc/" + hub.pid() + "/fd/" + descriptor;
+        return "/proc/" + router.pid() + "/fd/" + descriptor;
     }
 
     /** As {@link io.lazuli.host.network.NetworkNamespace#prefix}. */
     public List<String> prefix(List<String> mount) {
-        List<String> enter = List.of(hub.programs.nsenter(), "--preserve-credentials", "--user=/proc/" + hub.pid() + "/ns/user",
-                "--net=" + path(), "--");
-        // Root mounts with the machine's capabilities. Others mount in a user namespace, which must be below the hub's.
-        return (hub.libc.geteuid() == 0 ? Stream.of(mount, enter) : Stream.of(enter, mount)).flatMap(List::stream).toList();
+        List<String> enter = List.of(router.programs.nsenter(), "--preserve-credentials",
+                "--user=/proc/" + router.pid() + "/ns/user", "--net=" + path(), "--");
+        // Root mounts with the machine's capabilities. Others mount in a user namespace, which must be below the router's.
+        return (router.libc.geteuid() == 0 ? Stream.of(mount, enter) : Stream.of(enter, mount)).flatMap(List::stream).toList();
     }
 
     /** As {@link io.lazuli.host.network.NetworkNamespace#imagePrefix}. */
     public List<String> imagePrefix() throws IOException {
-        return hub.ids.enter("--net=" + path());
+        return router.ids.enter("--net=" + path());
     }
 
     /** @param settings as {@code PATH=VALUE}, with paths below {@code /proc/sys/net} */
     public void sysctl(List<String> settings) throws IOException {
-        hub.await(ask(Verb.SYSCTL, settings));
+        router.await(ask(Verb.SYSCTL, settings));
     }
 
     /** Runs commands of {@code ip}, up to the first that fails. */
     public void ip(List<String> commands, String... options) throws IOException {
         if (!commands.isEmpty()) {
-            hub.await(ask(Verb.RUN, Stream.of(List.of(String.join("\n", commands) + "\n", hub.programs.ip()), List.of(options),
-                    List.of("-batch", "-")).flatMap(List::stream).toList()));
+            router.await(ask(Verb.RUN, Stream.of(List.of(String.join("\n", commands) + "\n", router.programs.ip()),
+                    List.of(options), List.of("-batch", "-")).flatMap(List::stream).toList()));
         }
     }
 
     /** Runs a script of {@code nft} as one transaction. */
     public void nft(String script) throws IOException {
-        hub.await(ask(Verb.RUN, List.of(script, hub.programs.nft(), "-f", "-")));
+        router.await(ask(Verb.RUN, List.of(script, router.programs.nft(), "-f", "-")));
     }
 
     public Channel newListener(boolean ipv6) throws IOException {
-        return hub.await(sockets(ipv6 ? Libc.AF_INET6 : Libc.AF_INET, Libc.SOCK_STREAM, 1)).getFirst()
+        return router.await(sockets(ipv6 ? Libc.AF_INET6 : Libc.AF_INET, Libc.SOCK_STREAM, 1)).getFirst()
                 .attachTo(() -> new EpollServerSocketChannel(ipv6 ? SocketProtocolFamily.INET6 : SocketProtocolFamily.INET));
     }
 
     public Channel newDatagramChannel() throws IOException {
-        return hub.await(sockets(Libc.AF_INET, Libc.SOCK_DGRAM, 1)).getFirst()
+        return router.await(sockets(Libc.AF_INET, Libc.SOCK_DGRAM, 1)).getFirst()
                 .attachTo(() -> new EpollDatagramChannel(SocketProtocolFamily.INET));
     }
 
@@ -90,13 +90,13 @@ public final class Namespace implements AutoCloseable {
     }
 
     private CompletableFuture<List<DetachedSocket>> sockets(int family, int type, int count) {
-        return ask(Verb.SOCKETS, Stream.of(family, type, count).map(String::valueOf).toList()).thenApply(hub::take);
+        return ask(Verb.SOCKETS, Stream.of(family, type, count).map(String::valueOf).toList()).thenApply(router::take);
     }
 
     /** After the close, its descriptor may stand for another sandbox. */
-    private synchronized CompletableFuture<HubMessage> ask(Verb verb, List<String> words) {
+    private synchronized CompletableFuture<RouterMessage> ask(Verb verb, List<String> words) {
         return closed ? CompletableFuture.failedFuture(new IOException("the sandbox has ended"))
-                : hub.ask(verb, descriptor, words);
+                : router.ask(verb, descriptor, words);
     }
 
     /** The kernel removes it with its last process and socket. */
@@ -106,7 +106,7 @@ public final class Namespace implements AutoCloseable {
             closed = true;
             spare.forEach(DetachedSocket::close);
             spare.clear();
-            var unused = hub.ask(Verb.CLOSE, HubMessage.HUB, List.of(Integer.toString(descriptor)));
+            var unused = router.ask(Verb.CLOSE, RouterMessage.ROUTER, List.of(Integer.toString(descriptor)));
         }
     }
 }
