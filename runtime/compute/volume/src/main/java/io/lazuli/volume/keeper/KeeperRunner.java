@@ -1,154 +1,209 @@
 package io.lazuli.volume.keeper;
 
-import io.lazuli.kernel.Clock;
 import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.volume.keeper.SnapshotEndpoint.Reply;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the passes of one keeper, one at a time. Requests during a pass share the next one. Any thread; nothing blocks. */
+/**
+ * The actor that runs the passes of one keeper, one at a time and on other threads. Requests during a pass share the next one.
+ * This object outlives the actor's restarts, because the keeper, a running pass and the waiting callers must.
+ */
 final class KeeperRunner {
 
+    /** Of the requests in the mailbox and the callers that wait. */
+    static final int MAX_PENDING_REQUESTS = 1_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(KeeperRunner.class);
+    /** So often the volumes are measured. */
+    private static final Duration TICK_INTERVAL = Duration.ofSeconds(5);
     /** The records are read so often in case a hint was lost. */
     private static final long READ_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final long RETRY_MILLIS = 1_000;
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    private final VolumeUsers users;
+    private sealed interface Command {}
+
+    private enum Event implements Command { WAKE, TICK, RETRY, WATCH_ENDED }
+
+    private record Flush(CompletableFuture<Void> done) implements Command {}
+
+    private record Backup(CompletableFuture<Reply> reply) implements Command {}
+
+    private record PassEnded(boolean unconcerned, boolean hasFailures) implements Command {}
+
+    private record PassFailed(Throwable cause) implements Command {}
+
+    final VolumeUsers users;
+
+    private final KeeperContext context;
+    private final InstanceKey instance;
+    private final VolumeKeepers keepers;
     private final VolumeKeeper keeper;
     private final Executor threads;
-    private final Clock clock;
-    private final AtomicBoolean watching = new AtomicBoolean();
-    private final AtomicBoolean retryPlanned = new AtomicBoolean();
+    private final AtomicInteger pendingRequests = new AtomicInteger();
+    /** The actor sets it too, because it may start before the constructor has ended. */
+    private volatile ActorRef<Command> self;
+    // Only the actor uses the other fields.
     private final List<CompletableFuture<Void>> flushes = new ArrayList<>();
-    /** What the backups wait for that have asked since the last pass began. */
-    private Optional<CompletableFuture<SnapshotEndpoint.Reply>> nextBackupReply = Optional.empty();
+    private final List<CompletableFuture<Reply>> backups = new ArrayList<>();
     private boolean running;
+    private boolean watching;
     private boolean due;
     private boolean unconcerned;
     private long nextReadNanos;
 
-    KeeperRunner(KeeperContext context, InstanceKey instance, Executor threads, Runnable onObstacleChange) {
-        this.users = new VolumeUsers(context.clock(), this::wake);
-        this.keeper = new VolumeKeeper(context, instance, users, onObstacleChange);
+    KeeperRunner(KeeperContext context, InstanceKey instance, VolumeKeepers keepers, Executor threads) {
+        this.context = context;
+        this.instance = instance;
+        this.keepers = keepers;
+        this.users = new VolumeUsers(context.clock(), () -> keepers.wake(instance));
+        this.keeper = new VolumeKeeper(context, instance, users, keepers::reportObstacleChange);
         this.threads = threads;
-        this.clock = context.clock();
-        this.nextReadNanos = clock.nanos();
+        this.nextReadNanos = context.clock().nanos();
+        // Pekko's backoff could drop the end of a pass from its stash. So the restart is immediate, and a timer delays the pass.
+        this.self = keepers.spawn(Behaviors.supervise(Behaviors.<Command>setup(actor -> {
+            self = actor.getSelf();
+            return Behaviors.withTimers(this::start);
+        })).onFailure(SupervisorStrategy.restart()));
     }
 
-    VolumeUsers users() {
-        return users;
-    }
-
-    /** Something has changed. */
-    synchronized void wake() {
-        nextReadNanos = clock.nanos();
-        schedule();
-    }
-
-    synchronized void tick() {
-        if (running && clock.nanos() - nextReadNanos >= 0 && watching.compareAndSet(false, true)) {
-            threads.execute(this::watch);
-        }
-        schedule();
-    }
-
-    /** Completes after a pass that has begun later. */
-    synchronized CompletableFuture<Void> flush() {
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        flushes.add(done);
-        schedule();
-        return done;
-    }
-
-    /** Completes when the writes from before this call are stored, or that has failed. */
-    synchronized CompletableFuture<SnapshotEndpoint.Reply> storeChanges() {
-        CompletableFuture<SnapshotEndpoint.Reply> reply = nextBackupReply.orElseGet(CompletableFuture::new);
-        nextBackupReply = Optional.of(reply);
-        schedule();
-        return reply;
-    }
-
-    synchronized boolean canRetire() {
-        return !running && unconcerned && users.isIdle();
-    }
-
-    private synchronized void schedule() {
-        due = true;
-        if (!running) {
-            running = true;
-            threads.execute(this::runPass);
+    /** Something has changed. If the keeper is overloaded, a tick finds that later. */
+    void wake() {
+        if (pendingRequests.get() < MAX_PENDING_REQUESTS) {
+            pendingRequests.incrementAndGet();
+            self.tell(Event.WAKE);
         }
     }
 
-    private void runPass() {
-        List<CompletableFuture<Void>> served;
-        Optional<CompletableFuture<SnapshotEndpoint.Reply>> backupReply;
-        boolean read;
-        synchronized (this) {
-            due = false;
-            served = List.copyOf(flushes);
-            flushes.clear();
-            backupReply = nextBackupReply;
-            nextBackupReply = Optional.empty();
-            read = clock.nanos() - nextReadNanos >= 0;
-            nextReadNanos = read ? clock.nanos() + READ_INTERVAL_NANOS : nextReadNanos;
+    /** Completes {@code done} after a pass that has begun later. It is never refused, because the node's end waits for it. */
+    void flush(CompletableFuture<Void> done) {
+        ask(new Flush(done), done);
+    }
+
+    /** Completes {@code reply} when the writes from before this call are stored, or that has failed. */
+    void storeChanges(CompletableFuture<Reply> reply) {
+        if (pendingRequests.get() < MAX_PENDING_REQUESTS) {
+            ask(new Backup(reply), reply);
+        } else {
+            reply.complete(Reply.failed("its node " + context.node() + " is busy with earlier requests; back up again later"));
         }
-        boolean idle = false;
+    }
+
+    private void ask(Command request, CompletableFuture<?> answer) {
+        pendingRequests.incrementAndGet();
+        var unused = answer.thenRun(pendingRequests::decrementAndGet);
+        self.tell(request);
+    }
+
+    /** Whether no request and no program needs the keeper. */
+    boolean isIdle() {
+        return pendingRequests.get() == 0 && users.isIdle();
+    }
+
+    private Behavior<Command> start(TimerScheduler<Command> timers) {
+        timers.startTimerWithFixedDelay(Event.TICK, Collections.min(List.of(TICK_INTERVAL, context.snapshotInterval())));
+        timers.startSingleTimer(Event.RETRY, RETRY_DELAY);
+        return Behaviors.receiveMessage(command -> {
+            if (command == Event.TICK && !running && unconcerned && keepers.retireIfIdle(instance)) {
+                return Behaviors.stopped();
+            }
+            onCommand(command, timers);
+            if (due && !running) {
+                startPass();
+            }
+            return Behaviors.same();
+        });
+    }
+
+    private void onCommand(Command command, TimerScheduler<Command> timers) {
+        switch (command) {
+            case Event.WAKE -> {
+                pendingRequests.decrementAndGet();
+                nextReadNanos = context.clock().nanos();
+                due = true;
+            }
+            case Event.TICK -> {
+                due = true;
+                if (running && isReadDue() && !watching) {
+                    threads.execute(this::watch);
+                    watching = true;
+                }
+            }
+            case Event.RETRY -> due = true;
+            case Event.WATCH_ENDED -> watching = false;
+            case Flush flush -> flushes.add(flush.done());
+            case Backup backup -> backups.add(backup.reply());
+            case PassEnded ended -> {
+                running = false;
+                unconcerned = ended.unconcerned();
+                if (ended.hasFailures() && !timers.isTimerActive(Event.RETRY)) {
+                    timers.startSingleTimer(Event.RETRY, RETRY_DELAY);
+                }
+            }
+            case PassFailed failed -> {
+                running = false;
+                unconcerned = false;
+                nextReadNanos = context.clock().nanos();
+                throw new IllegalStateException("A pass over the volumes of " + instance + " has failed", failed.cause());
+            }
+        }
+        // A backup stays in its list while the node has no permit for a snapshot. The keeper does its other work meanwhile.
+        backups.removeIf(CompletableFuture::isDone);
+        due |= !flushes.isEmpty() || (!running && !backups.isEmpty());
+    }
+
+    private boolean isReadDue() {
+        return context.clock().nanos() - nextReadNanos >= 0;
+    }
+
+    private void startPass() {
+        boolean read = isReadDue();
+        nextReadNanos = read ? context.clock().nanos() + READ_INTERVAL_NANOS : nextReadNanos;
+        List<CompletableFuture<Void>> servedFlushes = List.copyOf(flushes);
+        List<CompletableFuture<Reply>> servedBackups = List.copyOf(backups);
+        threads.execute(() -> runPass(read, servedFlushes, servedBackups));
+        running = true;
+        due = false;
+        flushes.clear();
+    }
+
+    /** It blocks, and runs outside the actor. */
+    private void runPass(boolean read, List<CompletableFuture<Void>> servedFlushes, List<CompletableFuture<Reply>> replies) {
         try {
-            if (backupReply.isPresent()) {
-                serve(backupReply.get());
+            if (!replies.isEmpty()) {
+                keeper.storeChanges().ifPresent(stored -> replies.forEach(reply -> reply.complete(stored)));
             }
-            keeper.pass(read, !served.isEmpty());
-            idle = keeper.isUnconcerned();
-            if (keeper.hasFailures() && retryPlanned.compareAndSet(false, true)) {
-                CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS, threads).execute(() -> {
-                    retryPlanned.set(false);
-                    schedule();
-                });
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (RuntimeException e) {
-            LOG.error("A pass over volumes has failed", e);
+            keeper.pass(read, !servedFlushes.isEmpty());
+            self.tell(new PassEnded(keeper.isUnconcerned(), keeper.hasFailures()));
+        } catch (InterruptedException | RuntimeException | Error e) {
+            replies.forEach(reply -> reply.complete(Reply.failed("its snapshot has failed on " + context.node())));
+            self.tell(new PassFailed(e));
         } finally {
-            ended(idle);
-            served.forEach(flush -> flush.complete(null));
+            servedFlushes.forEach(flush -> flush.complete(null));
         }
     }
 
-    /** While the node has no permit for a snapshot, the keeper does its other work between the attempts. */
-    private void serve(CompletableFuture<SnapshotEndpoint.Reply> backupReply) throws InterruptedException {
-        keeper.storeChanges().ifPresentOrElse(backupReply::complete, () -> postpone(backupReply));
-    }
-
-    private synchronized void postpone(CompletableFuture<SnapshotEndpoint.Reply> backupReply) {
-        nextBackupReply.ifPresent(later -> backupReply.thenAccept(later::complete));
-        nextBackupReply = Optional.of(backupReply);
-        schedule();
-    }
-
-    private synchronized void ended(boolean idle) {
-        unconcerned = idle;
-        running = false;
-        if (due) {
-            schedule();
-        }
-    }
-
+    /** It blocks, and runs outside the actor. */
     private void watch() {
         try {
             keeper.watchDuringPass();
         } catch (RuntimeException e) {
             LOG.debug("The records of volumes cannot be read now", e);
         } finally {
-            watching.set(false);
+            self.tell(Event.WATCH_ENDED);
         }
     }
 

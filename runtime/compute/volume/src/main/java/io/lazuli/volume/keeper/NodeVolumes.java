@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -29,8 +28,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** The volumes of a compute node. It has no thread and no directory until an instance needs one. */
 public final class NodeVolumes implements Service {
 
-    /** So often the volumes are measured. */
-    private static final Duration TICK = Duration.ofSeconds(5);
+    private static final Duration SURVEY_RETRY_INTERVAL = Duration.ofSeconds(5);
     private static final long SURVEY_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int MAX_PERIODIC_SNAPSHOTS = 4;
     /** Up to so many, a project that has none under way need not wait for those of others. */
@@ -56,18 +54,16 @@ public final class NodeVolumes implements Service {
 
     @Override
     public void start(ServiceContext node) {
-        Duration interval = snapshotInterval(node.config());
         VolumeCatalog catalog = node.require(VolumeCatalog.class);
         VolumeKeepers keepers = node.own(new VolumeKeepers(new KeeperContext(node.place().id().value(),
                 node.place().directory().toAbsolutePath().resolve("volumes"), catalog, countedPacks(node),
-                spec -> isLiving(node, spec), node.clock(), VolumeCounting::newId, interval,
-                new ProjectPermits(MAX_PERIODIC_SNAPSHOTS, PERIODIC_SNAPSHOTS_CEILING), node.formatLevel())));
+                spec -> isLiving(node, spec), node.clock(), VolumeCounting::newId, snapshotInterval(node.config()),
+                new ProjectPermits(MAX_PERIODIC_SNAPSHOTS, PERIODIC_SNAPSHOTS_CEILING), node.formatLevel()), node.system()));
         node.own(catalog.subscribe(keepers::wake)::run);
         node.provide(InstanceVolumes.class, keepers);
         node.spawn(SnapshotEndpoint.create(keepers::storeChanges), SnapshotEndpoint.NAME);
         nextSurveyNanos = node.clock().nanos();
-        node.repeat(new Periodic.OnEveryNode("volume-passes", Collections.min(List.of(TICK, interval)), keepers::tick));
-        node.repeat(new Periodic.OnEveryNode("volume-survey", TICK, () -> survey(node, keepers)));
+        node.repeat(new Periodic.OnEveryNode("volume-survey", SURVEY_RETRY_INTERVAL, () -> survey(node, keepers)));
     }
 
     private static VolumePacks countedPacks(ServiceContext node) {

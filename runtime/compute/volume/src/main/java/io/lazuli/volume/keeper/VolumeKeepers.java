@@ -15,16 +15,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The keepers of a node: one for each instance whose volumes it needs, holds or once held. */
+/** The keepers of a node: one for each instance whose volumes it needs, holds or once held. Any thread. */
 final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(VolumeKeepers.class);
@@ -32,32 +40,31 @@ final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
     private static final long CLOSE_TIMEOUT_SECONDS = 10;
 
     private final KeeperContext context;
+    private final ActorSystem<?> system;
     /** Each keeper takes at most two. They are not virtual, because they spend their time in system calls. */
     private final ExecutorService threads = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_THREAD_SECONDS, TimeUnit.SECONDS,
             new SynchronousQueue<>(), Thread.ofPlatform().daemon().name("volume-", 1).factory(),
             new ThreadPoolExecutor.DiscardPolicy());
-    private final Map<InstanceKey, KeeperRunner> runners = new HashMap<>();
+    private final Map<InstanceKey, KeeperRunner> runners = new ConcurrentHashMap<>();
     /** The records come later, and a volume that the disk watch saw only then would count as growth. */
     private final Map<Path, InstanceKey> foundAtStart;
     private volatile Runnable listener = () -> { };
 
     /** It blocks. */
-    VolumeKeepers(KeeperContext context) {
+    VolumeKeepers(KeeperContext context, ActorSystem<?> system) {
         this.context = context;
+        this.system = system;
         this.foundAtStart = LocalVolume.instancesIn(context.directory());
     }
 
-    synchronized void wake(InstanceKey instance) {
-        runnerOf(instance).wake();
+    void wake(InstanceKey instance) {
+        withRunner(instance, KeeperRunner::wake);
     }
 
-    synchronized CompletionStage<SnapshotEndpoint.Reply> storeChanges(InstanceKey instance) {
-        return runnerOf(instance).storeChanges();
-    }
-
-    synchronized void tick() {
-        runners.values().removeIf(KeeperRunner::canRetire);
-        runners.values().forEach(KeeperRunner::tick);
+    CompletionStage<SnapshotEndpoint.Reply> storeChanges(InstanceKey instance) {
+        CompletableFuture<SnapshotEndpoint.Reply> reply = new CompletableFuture<>();
+        withRunner(instance, runner -> runner.storeChanges(reply));
+        return reply;
     }
 
     /** Finds the volumes of which no hint has told, as after a start. Returns the directories without a record. It blocks. */
@@ -73,25 +80,43 @@ final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
         return unknown.stream().filter(Files::exists).toList();
     }
 
-    private KeeperRunner runnerOf(InstanceKey instance) {
-        return runners.computeIfAbsent(instance, key -> new KeeperRunner(context, key, threads, () -> listener.run()));
-    }
-
-    @Override
-    public synchronized void assign(List<InstanceSpec> instances) {
-        Map<InstanceKey, InstanceSpec> byKey = new HashMap<>();
-        instances.forEach(spec -> byKey.putIfAbsent(spec.key(), spec));
-        byKey.keySet().forEach(this::runnerOf);
-        runners.forEach((key, runner) -> {
-            if (runner.users().assign(Optional.ofNullable(byKey.get(key)))) {
-                runner.wake();
-            }
+    /** The action is atomic with {@link #retireIfIdle}, so no request reaches an actor that stops. It must not block. */
+    private KeeperRunner withRunner(InstanceKey instance, Consumer<KeeperRunner> action) {
+        return runners.compute(instance, (key, present) -> {
+            KeeperRunner runner = present == null ? new KeeperRunner(context, key, this, threads) : present;
+            action.accept(runner);
+            return runner;
         });
     }
 
+    /** Returns whether the instance's runner is removed. Its actor must then stop without another pass. */
+    boolean retireIfIdle(InstanceKey instance) {
+        return runners.computeIfPresent(instance, (key, runner) -> runner.isIdle() ? null : runner) == null;
+    }
+
+    /** Any thread may need a keeper at once, so its actor is no child of another. */
+    <T> ActorRef<T> spawn(Behavior<T> behavior) {
+        return system.systemActorOf(behavior, "volume-keeper-" + UUID.randomUUID(), Props.empty());
+    }
+
+    void reportObstacleChange() {
+        listener.run();
+    }
+
     @Override
-    public synchronized Optional<Obstacle> obstacle(InstanceSpec spec) {
-        return runnerOf(spec.volumeOwner()).users().obstacle(spec);
+    public void assign(List<InstanceSpec> instances) {
+        Map<InstanceKey, InstanceSpec> byKey = new HashMap<>();
+        instances.forEach(spec -> byKey.putIfAbsent(spec.key(), spec));
+        Stream.concat(byKey.keySet().stream(), runners.keySet().stream()).toList().forEach(key -> withRunner(key, runner -> {
+            if (runner.users.assign(Optional.ofNullable(byKey.get(key)))) {
+                runner.wake();
+            }
+        }));
+    }
+
+    @Override
+    public Optional<Obstacle> obstacle(InstanceSpec spec) {
+        return withRunner(spec.volumeOwner(), runner -> { }).users.obstacle(spec);
     }
 
     @Override
@@ -101,24 +126,25 @@ final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
 
     @Override
     public Attachment attach(InstanceSpec spec, User user) throws IOException, InterruptedException {
-        KeeperRunner runner;
-        synchronized (this) {
-            runner = runnerOf(spec.volumeOwner());
-            runner.users().enqueue(spec);
+        return withRunner(spec.volumeOwner(), runner -> {
+            runner.users.enqueue(spec);
             runner.wake();
-        }
-        return runner.users().attach(spec, user);
+        }).users.attach(spec, user);
     }
 
     @Override
-    public synchronized CompletionStage<Void> flush() {
-        return CompletableFuture.allOf(runners.values().stream().map(KeeperRunner::flush).toArray(CompletableFuture<?>[]::new));
+    public CompletionStage<Void> flush() {
+        return CompletableFuture.allOf(List.copyOf(runners.keySet()).stream().map(instance -> {
+            CompletableFuture<Void> done = new CompletableFuture<>();
+            withRunner(instance, runner -> runner.flush(done));
+            return done;
+        }).toArray(CompletableFuture<?>[]::new));
     }
 
     @Override
-    public synchronized Map<Path, InstanceKey> directories() {
+    public Map<Path, InstanceKey> directories() {
         Map<Path, InstanceKey> directories = new HashMap<>(foundAtStart);
-        runners.forEach((key, runner) -> runner.users().views().forEach(view -> directories.put(view.local().data(), key)));
+        runners.forEach((key, runner) -> runner.users.views().forEach(view -> directories.put(view.local().data(), key)));
         return directories;
     }
 
@@ -126,16 +152,13 @@ final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
     public void close() {
         threads.shutdownNow();
         try {
-            if (!threads.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            if (threads.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                runners.values().forEach(KeeperRunner::close);
+            } else {
                 LOG.warn("The work on a volume has not ended within {} s", CLOSE_TIMEOUT_SECONDS);
-                return;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return;
-        }
-        synchronized (this) {
-            runners.values().forEach(KeeperRunner::close);
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.typesafe.config.ConfigFactory;
 import io.lazuli.fabric.volume.VolumeOrder;
 import io.lazuli.host.disk.DiskUsage;
 import io.lazuli.spec.role.VolumeMount;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -99,8 +101,11 @@ class VolumeSizeTest {
     void aNodeKnowsWhoseFilesItsVolumesHaveBeforeItReadsAnyRecord() throws Exception {
         first.run(version(1, DATA));
 
-        try (VolumeKeepers restarted = new VolumeKeepers(first.context())) {
+        ActorTestKit actors = ActorTestKit.create(ConfigFactory.parseString("pekko.actor.provider = local"));
+        try (VolumeKeepers restarted = new VolumeKeepers(first.context(), actors.system())) {
             assertEquals(Map.of(first.top().resolve("data"), KeeperCloud.KEY), restarted.directories());
+        } finally {
+            actors.shutdownTestKit();
         }
     }
 
