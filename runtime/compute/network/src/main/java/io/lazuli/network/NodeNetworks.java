@@ -39,7 +39,7 @@ public final class NodeNetworks implements Service {
                 endpoints.gatewayInside(), new InstanceConnector(settings.range()),
                 node.require(ClientPorts.class).descriptors(), new LongAdder(), node.machineClock());
         ImageRelay relay = node.own(new ImageRelay(node, surroundings.connector().toImages()));
-        RouterNetworks networks = node.own(new RouterNetworks(node, surroundings, endpoints, relay));
+        RouterNetworks networks = new RouterNetworks(node, surroundings, endpoints, relay);
         node.provide(SandboxNetworks.class, networks);
         node.provide(SandboxConnector.class, surroundings.connector());
         node.provide(SandboxEgress.class, sandbox -> networks.router().flatMap(router -> router.links().stream()

@@ -4,6 +4,7 @@ import io.lazuli.gateway.service.ImageRelay;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.host.network.SandboxNetworks;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.net.listen.LoopbackPort;
 import io.lazuli.service.ServiceContext;
@@ -20,15 +21,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts the node's {@link SandboxRouter} at first need and after its end, and keeps its rules current. Any thread. */
-final class RouterNetworks implements SandboxNetworks, AutoCloseable {
+/** Makes networks in the node's {@link SandboxRouter}, and keeps its rules current. Any thread. */
+final class RouterNetworks implements SandboxNetworks {
 
     private static final Logger LOG = LoggerFactory.getLogger(RouterNetworks.class);
     private static final String WARNING = "network";
@@ -36,18 +39,20 @@ final class RouterNetworks implements SandboxNetworks, AutoCloseable {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
     /** Code starts after so long even if the gateway has not heard of all roles. */
     private static final long GATEWAY_TIMEOUT_SECONDS = 10;
+    /** Longer than the backoff and the time limits of a start, which name their causes. */
+    private static final long START_TIMEOUT_MINUTES = 5;
 
     private final ServiceContext node;
     private final Surroundings surroundings;
     private final NodeEndpoints endpoints;
     private final ImageRelay relay;
     private final ReachReader reader;
-    private volatile Optional<SandboxRouter> router = Optional.empty();
+    private final RouterSupervisor supervisor;
+    private final ActorRef<RouterSupervisor.Command> supervisorActor;
     private volatile String problem = "";
     private volatile long retryDueNanos;
     private volatile Runnable listener = () -> { };
-    private volatile boolean closed;
-    /** Guarded by this object. */
+    /** Guarded by this object. Callers share it, so the supervisor has at most one request. */
     private CompletableFuture<String> trial = CompletableFuture.completedFuture("");
 
     RouterNetworks(ServiceContext node, Surroundings surroundings, NodeEndpoints endpoints, ImageRelay relay) {
@@ -56,10 +61,21 @@ final class RouterNetworks implements SandboxNetworks, AutoCloseable {
         this.endpoints = endpoints;
         this.relay = relay;
         this.reader = new ReachReader(node);
+        this.supervisor = node.own(new RouterSupervisor(this::startRouter, node.blocking()));
+        this.supervisorActor = node.spawn(supervisor.behavior(), "network-router");
+    }
+
+    private SandboxRouter startRouter() {
+        try {
+            reader.readAddresses();
+            return SandboxRouter.start(surroundings, reader.newest());
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        }
     }
 
     Optional<SandboxRouter> router() {
-        return router.filter(SandboxRouter::isAlive);
+        return supervisor.started().filter(SandboxRouter::isAlive);
     }
 
     private SandboxRouter requireRouter() throws IOException {
@@ -79,7 +95,7 @@ final class RouterNetworks implements SandboxNetworks, AutoCloseable {
     @Override
     public synchronized CompletionStage<String> tryOne() {
         if (trial.isDone()) {
-            trial = CompletableFuture.supplyAsync(this::findProblem, node.blocking());
+            trial = CompletableFuture.supplyAsync(this::findProblem, Thread.ofPlatform().daemon().name("network-trial")::start);
         }
         return trial;
     }
@@ -87,18 +103,14 @@ final class RouterNetworks implements SandboxNetworks, AutoCloseable {
     private String findProblem() {
         try {
             endpoints.requireSafe(surroundings);
-            if (router().isEmpty()) {
-                reader.readAddresses();
-                router = Optional.of(SandboxRouter.start(surroundings, reader.newest()));
-            }
-            if (closed) {
-                close();
-            }
+            CompletableFuture<CompletableFuture<SandboxRouter>> start = new CompletableFuture<>();
+            supervisorActor.tell(new RouterSupervisor.Require(start));
+            start.thenCompose(router -> router).orTimeout(START_TIMEOUT_MINUTES, TimeUnit.MINUTES).join();
             requireRouter().keepUplink();
             return note("");
         } catch (IOException | RuntimeException e) {
             LOG.debug("This node cannot make a network", e);
-            return Objects.toString(e.getMessage(), e.toString());
+            return Objects.toString(Failures.cause(e).getMessage(), e.toString());
         }
     }
 
@@ -208,11 +220,5 @@ final class RouterNetworks implements SandboxNetworks, AutoCloseable {
     public Socket probe(int instancePort, int port, int timeoutMillis) throws IOException {
         return ProbeSocket.open(requireRouter().loops.next(),
                 loop -> surroundings.connector().probe(loop, instancePort, port, timeoutMillis), timeoutMillis);
-    }
-
-    @Override
-    public void close() {
-        closed = true;
-        router.ifPresent(SandboxRouter::close);
     }
 }

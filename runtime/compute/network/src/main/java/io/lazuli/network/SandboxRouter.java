@@ -28,6 +28,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -78,7 +79,9 @@ final class SandboxRouter implements AutoCloseable {
     /** It blocks, and fails with a message for people if the machine cannot have one. */
     static SandboxRouter start(Surroundings node, Reach reach) throws IOException {
         SandboxRouter router = new SandboxRouter(node, reach);
-        router.process.ended().thenAccept(router::release);
+        router.ended().thenAccept(router::release);
+        // Without one of its threads a part of the connections would hang.
+        router.loops.forEach(loop -> loop.terminationFuture().addListener(done -> router.close()));
         try {
             router.setUp(node.settings());
             return router;
@@ -216,6 +219,11 @@ final class SandboxRouter implements AutoCloseable {
 
     boolean isAlive() {
         return !process.hasEnded();
+    }
+
+    /** Completes with the reason. */
+    CompletionStage<String> ended() {
+        return process.ended();
     }
 
     private void release(String reason) {

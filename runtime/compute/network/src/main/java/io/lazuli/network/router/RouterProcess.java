@@ -170,6 +170,7 @@ public final class RouterProcess implements AutoCloseable {
             }
         } catch (IOException | RuntimeException e) {
             LOG.debug("The network hub gives no more answers", e);
+        } finally {
             close();
             ended.complete("the node's network hub has ended" + complaintOf(process));
             writer.shutdownNow();
