@@ -107,6 +107,7 @@ public final class Main implements Callable<Integer> {
             node = newRunner();
             System.setProperty("lazuli.log.dir", node.dataDirectory().resolve("log").toString());
             System.setProperty("lazuli.log.format", new SettingsReader(node.config()).oneOf("lazuli.log.format", "text", "json"));
+            Thread.setDefaultUncaughtExceptionHandler(NodeLog.threadDeaths(node::warningsOfLife));
             if (node.isStorage()) {
                 library = preload(RocksLibrary::load);
             }

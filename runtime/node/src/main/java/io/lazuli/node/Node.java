@@ -1,6 +1,7 @@
 package io.lazuli.node;
 
 import io.lazuli.cluster.directory.NodeFormats;
+import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.files.StoppingFile;
 import io.lazuli.service.Steps;
 import java.util.Optional;
@@ -22,13 +23,15 @@ final class Node {
     /** For the whole end. Service managers should wait longer. */
     static final long MAX_END_MILLIS = END_TIMEOUT_MILLIS + StoppingFile.MAX_MILLIS;
 
+    final NodeWarnings warnings;
     private final ActorSystem<?> system;
     private final Runnable closeRest;
     /** Completes if the end has begun and takes too long. */
     private final CompletableFuture<Done> overdue = new CompletableFuture<>();
 
     /** @param closeRest ends what has no actors, after the actor system */
-    Node(ActorSystem<?> system, Runnable closeRest) {
+    Node(ActorSystem<?> system, NodeWarnings warnings, Runnable closeRest) {
+        this.warnings = warnings;
         this.system = system;
         this.closeRest = closeRest;
         limitEndFrom(CoordinatedShutdown.PhaseBeforeServiceUnbind(), MAX_END_MILLIS);

@@ -1,12 +1,24 @@
 package io.lazuli.node;
 
 import ch.qos.logback.classic.LoggerContext;
+import io.lazuli.kernel.NodeWarnings;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /** The node's log file, which a thread of its own writes: nobody who logs waits for a sick disk. */
 final class NodeLog {
 
     private NodeLog() {}
+
+    /** Logs what has killed a thread, which the JVM would only print. A virtual thread has one task, so it gets no warning. */
+    static Thread.UncaughtExceptionHandler threadDeaths(Supplier<Optional<NodeWarnings>> warnings) {
+        return (thread, failure) -> {
+            LoggerFactory.getLogger(NodeLog.class).error("the thread {} has died", thread.getName(), failure);
+            warnings.get().filter(any -> !thread.isVirtual()).ifPresent(shown -> shown.raise("thread", "the thread "
+                    + thread.getName() + " has died, and the node's log has the cause; restart the node if its work is missing"));
+        };
+    }
 
     /**
      * Writes what waits, for at most a second, as nothing does when the process ends. What is logged afterwards is

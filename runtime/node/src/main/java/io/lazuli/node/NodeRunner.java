@@ -10,6 +10,7 @@ import io.lazuli.fleet.authority.AllowedKeysFile;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.net.client.TrustFiles;
@@ -118,6 +119,10 @@ public final class NodeRunner {
         } finally {
             ended.countDown();
         }
+    }
+
+    synchronized Optional<NodeWarnings> warningsOfLife() {
+        return life.map(node -> node.warnings);
     }
 
     private synchronized boolean hasLived() {

@@ -110,7 +110,7 @@ final class NodeStart {
                 .orElse(planned);
         Optional<ChunkNode> chunks = ownership.map(own -> openChunks(level, own));
         ActorSystem<NodeGuardian.Spawn<?>> system = createSystem(level, arrival);
-        Node node = new Node(system, this::closeStarted);
+        Node node = new Node(system, warnings, this::closeStarted);
         life = Optional.of(node);
         JoinCheck.joins(system);
         started.push(() -> endActors(node));

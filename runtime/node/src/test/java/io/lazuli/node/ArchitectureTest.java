@@ -174,8 +174,10 @@ class ArchitectureTest {
 
     @Test
     void servicesRepeatTheirWorkByTheOneMechanism() {
-        DescribedPredicate<JavaClass> services = Layer.SERVICES.classes()
-                .or(resideInAnyPackage(NODE, SERVICE, "io.lazuli.cluster..", "io.lazuli.entity..", "io.lazuli.fabric.."));
+        // Parts of the host run in a role's JVM, which has no Periodic. The servlet containers are not on a node's class path.
+        DescribedPredicate<JavaClass> compute = Layer.COMPUTE.classes().and(not(resideInAPackage("io.lazuli.host..")));
+        DescribedPredicate<JavaClass> services =
+                Layer.SERVICES.classes().or(compute).or(resideInAnyPackage(NODE, SERVICE, "io.lazuli.cluster.."));
         check(noClasses().that(services).should().dependOnClassesThat()
                 .belongToAnyOf(ScheduledExecutorService.class, ScheduledThreadPoolExecutor.class, Timer.class));
         // The timers of open connections run on their event loop, and end with them.

@@ -1,6 +1,7 @@
 package io.lazuli.gateway;
 
 import io.lazuli.gateway.http.Page;
+import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.spec.packages.PageContent;
@@ -18,9 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -46,9 +46,12 @@ final class CustomPages implements AutoCloseable {
         }
     }
 
-    /** It has no thread until a page is named, and one task for each pending file. */
-    private final ScheduledExecutorService readers =
-            Executors.newScheduledThreadPool(MAX_READERS, Thread.ofVirtual().name("gateway-pages-", 1).factory());
+    private record Retry(int failures, long dueNanos) {}
+
+    private final Clock clock;
+    /** It has no thread until a page is named, and at most one task for each pending file. */
+    private final ExecutorService readers =
+            Executors.newFixedThreadPool(MAX_READERS, Thread.ofVirtual().name("gateway-pages-", 1).factory());
     /** Event loops read it without the lock, which guards the other collections. */
     private final Map<Slot, PageContent> shown = new ConcurrentHashMap<>();
     private final Map<Slot, PageFile> wanted = new HashMap<>();
@@ -57,8 +60,14 @@ final class CustomPages implements AutoCloseable {
     /** The sizes of the pages that did not fit. They are read again when they do. */
     private final Map<PageFile, Integer> evictedBytes = new HashMap<>();
     private final Set<PageFile> pending = new HashSet<>();
+    /** Of the pending files whose last read has failed. */
+    private final Map<PageFile, Retry> retries = new ConcurrentHashMap<>();
     private volatile Function<PageFile, CompletionStage<PageContent>> source =
             file -> CompletableFuture.failedStage(new IllegalStateException("the gateway has no packages"));
+
+    CustomPages(Clock clock) {
+        this.clock = clock;
+    }
 
     void readFrom(Function<PageFile, CompletionStage<PageContent>> packages) {
         source = packages;
@@ -117,10 +126,18 @@ final class CustomPages implements AutoCloseable {
         wanted.forEach((slot, file) -> shown.compute(slot, (same, former) -> loaded.getOrDefault(file, former)));
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // The task handles its failures.
+    /** Reads the files again whose backoff has passed. */
+    void retryFailed() {
+        retries.forEach((file, retry) -> {
+            if (clock.nanos() - retry.dueNanos() >= 0 && retries.remove(file, retry)) {
+                schedule(file, retry.failures());
+            }
+        });
+    }
+
     private synchronized void schedule(PageFile file, int failures) {
         if (owners.containsKey(file) && !readers.isShutdown()) {
-            readers.schedule(() -> load(file, failures), BACKOFF.delayMillis(failures), TimeUnit.MILLISECONDS);
+            readers.execute(() -> load(file, failures));
         } else {
             pending.remove(file);
         }
@@ -134,7 +151,7 @@ final class CustomPages implements AutoCloseable {
         } catch (ExecutionException | RuntimeException e) {
             LOG.atLevel(failures == 0 ? Level.WARN : Level.DEBUG).log("The gateway keeps trying to load the page {} of package "
                     + "{}: {}", file.path(), file.packageDigest(), Failures.cause(e).getMessage());
-            schedule(file, failures + 1);
+            retries.put(file, new Retry(failures + 1, clock.nanos() + BACKOFF.delay(failures + 1).toNanos()));
         }
     }
 

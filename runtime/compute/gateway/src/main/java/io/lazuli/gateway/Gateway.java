@@ -146,6 +146,11 @@ public final class Gateway implements AutoCloseable {
         shared.customPages.readFrom(packages);
     }
 
+    /** Repeats the reads of pages that have failed, each after its backoff. It does not block. */
+    public void retryPages() {
+        shared.customPages.retryFailed();
+    }
+
     public PrivatePorts privatePorts() {
         return privatePorts;
     }

@@ -30,7 +30,7 @@ final class SharedState {
     final GatewayLocation location;
     final Clock clock;
     final Pages pages;
-    final CustomPages customPages = new CustomPages();
+    final CustomPages customPages;
     final Origins origins;
     final RequestLog log;
     final VisitCounters visits = new VisitCounters();
@@ -62,6 +62,7 @@ final class SharedState {
         this.settings = settings;
         this.location = location;
         this.clock = clock;
+        customPages = new CustomPages(clock);
         portLimiter = new PortLimiter(settings.ports(), settings.security().descriptors());
         pages = new Pages(location, settings.security(), () -> stopping ? Optional.of("this node is stopping") : obstacle.get());
         origins = new Origins(Stream.concat(Stream.of(location.port(), location.sharedPort()), settings.publicPorts().stream())

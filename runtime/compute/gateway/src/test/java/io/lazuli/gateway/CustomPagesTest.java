@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.lazuli.gateway.http.Page;
+import io.lazuli.kernel.Clock;
 import io.lazuli.spec.packages.PageContent;
 import io.lazuli.spec.role.GatewayPolicy;
 import io.lazuli.spec.role.NetworkOptions;
@@ -36,7 +37,7 @@ class CustomPagesTest {
 
     @Test
     void aRoleKeepsItsFormerPageUntilTheStorageHasGivenTheNext() throws InterruptedException {
-        try (CustomPages pages = new CustomPages()) {
+        try (CustomPages pages = new CustomPages(Clock.system())) {
             pages.readFrom(file -> {
                 CompletableFuture<PageContent> read = new CompletableFuture<>();
                 reads.add(read);
@@ -51,6 +52,10 @@ class CustomPagesTest {
 
             pages.update(List.of(role("next")));
             reads.take().completeExceptionally(new IOException("the storage does not answer"));
+            while (reads.isEmpty()) {
+                pages.retryFailed();
+                Thread.yield();
+            }
             assertEquals(first, pages.error(role("next"), OWN));
             deliver(pages, role("next"));
 
@@ -67,7 +72,7 @@ class CustomPagesTest {
                 .withPolicy(role("page" + i).policy()).withExposure(new Exposure("large", true, NetworkOptions.NONE))).toList();
         List<WebRoleInfo> all = new ArrayList<>(large);
         all.add(role("late"));
-        try (CustomPages pages = new CustomPages()) {
+        try (CustomPages pages = new CustomPages(Clock.system())) {
             pages.readFrom(file -> CompletableFuture.completedFuture(new PageContent("text/html", bytes)));
             pages.update(large);
             await(() -> shown(pages, large) == count);

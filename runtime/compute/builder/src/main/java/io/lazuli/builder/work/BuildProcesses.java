@@ -121,7 +121,7 @@ final class BuildProcesses {
         return Thread.ofPlatform().daemon().name("output " + key).start(() -> {
             try (output; OutputStream split = splitter.apply(lines)) {
                 output.transferTo(split);
-            } catch (IOException | RuntimeException e) {
+            } catch (IOException | RuntimeException | Error e) {
                 LOG.debug("The output of {} ends early", key, e);
                 cancellation.cancel("the node cannot keep its log: " + Errors.describe(e));
             }

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Measures a build, and ends it if it exceeds its limit of disk. Measuring is slow and misses deleted files that are still open,
@@ -160,9 +161,10 @@ final class DiskGuard implements AutoCloseable {
                 check.run();
                 pauseNanos = Math.max(interval.toNanos(), pauseFactor * (Clock.system().nanos() - beginNanos));
             }
-        } catch (IOException | InterruptedException e) {
-            LOG.debug("The watch of {} ends", directory, e);
-            if (closed.getCount() > 0) {
+        } catch (IOException | InterruptedException | RuntimeException | Error e) {
+            boolean isNeeded = closed.getCount() > 0;
+            LOG.atLevel(isNeeded ? Level.WARN : Level.DEBUG).log("The watch of {} ends", directory, e);
+            if (isNeeded) {
                 cancellation.cancel("the node cannot watch its use of the disk: " + e.getMessage());
             }
         }

@@ -190,6 +190,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
         ticksAsMember += isMember() ? 1 : 0;
         protectCloudNames();
         gateway.setNodeHosts(computeHosts());
+        gateway.retryPages();
         if (reportsDemand) {
             gateway.setMajority(majority.look(voters.get(), reachableNodes()));
         }

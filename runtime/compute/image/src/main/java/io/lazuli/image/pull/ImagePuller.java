@@ -122,6 +122,11 @@ final class ImagePuller implements AutoCloseable {
         return download.subject().orElseThrow().progress(download.await(Math.min(waitMillis, maxWaitMillis)).isPresent());
     }
 
+    void removeAbandoned() {
+        resolutions.removeAbandoned();
+        downloads.removeAbandoned();
+    }
+
     @Override
     public void close() {
         resolutions.close();

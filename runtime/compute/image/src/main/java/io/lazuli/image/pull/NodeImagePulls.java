@@ -12,10 +12,14 @@ import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.keys.SecretValues;
 import io.lazuli.service.network.ProjectEgress;
+import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.projects.Projects;
+import java.time.Duration;
 
 /** Pulls of images, and the list of registries. The node that takes a request pulls. */
 public final class NodeImagePulls implements Service {
+
+    private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(2);
 
     @Override
     public Descriptor describe() {
@@ -30,6 +34,7 @@ public final class NodeImagePulls implements Service {
                 node.require(SecretValues.class), node.require(ProjectEgress.class), node.require(OutsideClient.class)),
                 PullLimits.DEFAULT);
         node.closeBeforeActors(puller);
+        node.repeat(new Periodic.OnEveryNode("abandoned-pulls", SWEEP_INTERVAL, puller::removeAbandoned));
         node.provide(ImagePulls.class, new BlockingPulls(puller::poll, PullLimits.DEFAULT.retries()));
         node.backup(ItemKind.REGISTRIES, new RegistryTransfer(node.documents(), () -> requireLevel(node)));
         node.routes(routes -> {

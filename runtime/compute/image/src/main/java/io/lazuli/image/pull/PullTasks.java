@@ -12,12 +12,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 
 /** Work that outlasts a request, each on a thread of its own. It ends when nobody asks for it any more. Any thread. */
 final class PullTasks implements AutoCloseable {
-
-    private static final Duration WATCH_INTERVAL = Duration.ofSeconds(2);
 
     /** Requests share a task only if all of this is equal, so nobody gains from another's credentials or network. */
     record Key(String principal, String project, ImageReference reference, String secret) {}
@@ -56,8 +53,12 @@ final class PullTasks implements AutoCloseable {
         Task task = new Task(key, subject, work);
         tasks.put(key, task);
         Thread.ofVirtual().name("image-pull").start(task.result);
-        Thread.ofVirtual().name("image-pull-watch").start(task::watch);
         return task;
+    }
+
+    /** Ends the tasks that nobody has asked for within the timeout. */
+    synchronized void removeAbandoned() {
+        tasks.values().stream().filter(task -> System.nanoTime() - task.wantedUntilNanos >= 0).toList().forEach(this::remove);
     }
 
     private synchronized void remove(Task task) {
@@ -110,13 +111,6 @@ final class PullTasks implements AutoCloseable {
                 throw new ExecutionException(new RegistryException("the registry has not delivered it within "
                         + maxTime.toMinutes() + " minutes; deploy again to fetch the remaining layers"));
             }
-        }
-
-        private void watch() {
-            do {
-                LockSupport.parkNanos(WATCH_INTERVAL.toNanos());
-            } while (find(key).equals(Optional.of(this)) && System.nanoTime() - wantedUntilNanos < 0);
-            remove(this);
         }
     }
 }

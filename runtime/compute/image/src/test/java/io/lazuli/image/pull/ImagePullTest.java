@@ -166,8 +166,16 @@ class ImagePullTest extends PullFixture {
     @Tag(Area.CONTAINERS)
     void aDownloadThatNobodyFollowsEnds() throws InterruptedException {
         startNode(Trust.PUBLIC_ROOTS, LONG.multipliedBy(2), Duration.ZERO);
-        registry.interceptor = request -> new CountDownLatch(request.isFor(LAYER) ? 1 : 0).await();
+        CountDownLatch requested = new CountDownLatch(1);
+        registry.interceptor = request -> {
+            if (request.isFor(LAYER)) {
+                requested.countDown();
+                new CountDownLatch(1).await();
+            }
+        };
         assertFalse(poll("", false, LONG.toMillis()).done());
+        assertTrue(requested.await(1, TimeUnit.MINUTES));
+        puller.removeAbandoned();
         assertTrue(cloud.failedPuts.tryAcquire(1, TimeUnit.MINUTES));
     }
 

@@ -4,6 +4,7 @@ import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatRange;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.service.ServiceContext;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.volume.keeper.SnapshotEndpoint;
 import io.lazuli.volume.keeper.SnapshotEndpoint.Reply;
@@ -13,18 +14,37 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.typed.Cluster;
 
 /** The client of each compute node's {@link SnapshotEndpoint}. Thread-safe. */
-public record SnapshotClient(ActorSystem<?> system) implements BackupSnapshots.Holders {
+public final class SnapshotClient implements BackupSnapshots.Holders {
 
     /** A request to a node that has left the cluster ends after this time, and not at its timeout. */
     private static final Duration MEMBERSHIP_POLL = Duration.ofSeconds(1);
+
+    /** Completes the reply with {@code away} when the holder has left the cluster. */
+    private record Watch(Member holder, CompletableFuture<Reply> reply, Reply away) {}
+
+    private final ActorSystem<?> system;
+    private final ActorRef<Watch> watcher;
+
+    /** For the start of a service. */
+    public SnapshotClient(ServiceContext node) {
+        system = node.system();
+        watcher = node.spawn(Behaviors.withTimers(timers -> Behaviors.receiveMessage(watch -> {
+            if (members().noneMatch(member -> member.uniqueAddress().equals(watch.holder().uniqueAddress()))) {
+                watch.reply().complete(watch.away());
+            } else if (!watch.reply().isDone()) {
+                timers.startSingleTimer(watch, MEMBERSHIP_POLL);
+            }
+            return Behaviors.same();
+        })), "volume-holder-watch");
+    }
 
     @Override
     public CompletableFuture<Reply> storeChanges(String node, InstanceKey instance, Duration timeout) {
@@ -45,12 +65,8 @@ public record SnapshotClient(ActorSystem<?> system) implements BackupSnapshots.H
                 ActorRefResolver.get(system).resolveActorRef(holder.address() + "/user/" + SnapshotEndpoint.NAME);
         CompletableFuture<Reply> reply =
                 Asking.<Request, Reply>ask(endpoint, replyTo -> new Request(instance, replyTo), timeout, system);
-        Cancellable poll = system.scheduler().scheduleWithFixedDelay(MEMBERSHIP_POLL, MEMBERSHIP_POLL, () -> {
-            if (members().noneMatch(member -> member.uniqueAddress().equals(holder.uniqueAddress()))) {
-                reply.complete(away);
-            }
-        }, system.executionContext());
-        return reply.whenComplete((answer, failure) -> poll.cancel());
+        watcher.tell(new Watch(holder, reply, away));
+        return reply;
     }
 
     private Stream<Member> members() {

@@ -67,7 +67,7 @@ public final class NodeVolumeUpkeep implements Service {
         node.provide(VolumeDisposal.class, disposal);
         node.provide(ProjectData.class, new Arrivals(disposal, node.blocking()));
         BackupSnapshots snapshots = new BackupSnapshots(
-                catalog, new SnapshotClient(node.system()), backupTimeout(node.config()), BackupSnapshots.RETRIES, node.clock());
+                catalog, new SnapshotClient(node), backupTimeout(node.config()), BackupSnapshots.RETRIES, node.clock());
         node.backup(ItemKind.VOLUME, new VolumeTransfer(
                 node.require(ContainerItems.class), catalog, packs, fabric, node.formatLevel(), node.clock(), snapshots));
 
