@@ -37,6 +37,11 @@ public final class ApiException extends RuntimeException {
         return new ApiException(404, "NotFound", "there is nothing at " + path);
     }
 
+    /** Whether it is an answer like {@link #busy}, after which a call may be repeated. */
+    public static boolean isBusy(Throwable failure) {
+        return failure instanceof ApiException refused && refused.status == 503;
+    }
+
     public int status() {
         return status;
     }

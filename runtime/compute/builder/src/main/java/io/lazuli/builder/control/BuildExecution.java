@@ -7,12 +7,12 @@ import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.ServiceRefusal;
 import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.kernel.pacing.RetryPolicy;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.store.StoreUnavailableException;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,10 +23,11 @@ import org.slf4j.LoggerFactory;
 /** One build on this node, from its record to its stored end. It has a platform thread, with which its sandboxes would die. */
 final class BuildExecution implements BuildRunner.Execution {
 
+    /** Repeats a call while the storage is busy or has no leader. The attempts outlast a failover of the store. */
+    static final RetryPolicy RETRIES =
+            new RetryPolicy(10, Backoff.exponential(100, 5_000), failure -> isTemporary(Failures.cause(failure)));
+
     private static final Logger LOG = LoggerFactory.getLogger(BuildExecution.class);
-    /** They outlast a failover of the store. */
-    private static final int MAX_ATTEMPTS = 10;
-    private static final Backoff BACKOFF = Backoff.exponential(100, 5_000);
 
     /** Does the build itself, and blocks. */
     interface Work {
@@ -89,7 +90,7 @@ final class BuildExecution implements BuildRunner.Execution {
     private void finish(BuildOutcome<BuildProduct> outcome) {
         meter.run();
         try {
-            retrying(() -> {
+            RETRIES.callUnchecked(() -> {
                 log.flush();
                 switch (outcome) {
                     case BuildOutcome.Succeeded<BuildProduct> done -> catalog.succeed(build, done.result());
@@ -100,33 +101,8 @@ final class BuildExecution implements BuildRunner.Execution {
                 }
                 return null;
             });
-        } catch (IOException | RuntimeException e) {
+        } catch (RuntimeException e) {
             LOG.warn("the end of {} is not stored: {}", build, e.toString());
-        }
-    }
-
-    /** An idempotent call of the storage. */
-    interface StorageCall<T> {
-        T call() throws IOException;
-    }
-
-    /** Repeats the call while the storage is busy or has no leader. */
-    static <T> T retrying(StorageCall<T> call) throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return call.call();
-            } catch (RuntimeException e) {
-                if (attempt == MAX_ATTEMPTS || !isTemporary(Failures.cause(e))) {
-                    throw e;
-                }
-                LOG.debug("a call of a build is repeated", e);
-            }
-            try {
-                Thread.sleep(BACKOFF.delay(attempt));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new CompletionException(e);
-            }
         }
     }
 

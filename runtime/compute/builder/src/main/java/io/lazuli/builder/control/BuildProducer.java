@@ -68,7 +68,7 @@ record BuildProducer(PackageSource packages, StoredProjects projects, ImagePulls
             String serviceConf = serviceConf(packed, workspace);
             // A large package takes longer than Blocking waits. The build's own time limit interrupts this.
             String digest = packages.store(packed.file(), workspace.tenant()).toCompletableFuture().get();
-            BuildExecution.retrying(() -> Blocking.await(projects.noteUpload(sender.caller().principal(), digest)));
+            BuildExecution.RETRIES.callUnchecked(() -> Blocking.await(projects.noteUpload(sender.caller().principal(), digest)));
             List<String> notes = Stream.concat(packed.sentences().stream(), RoleQuantities.of(serviceConf).warnings().stream())
                     .map(workspace::masked).toList();
             return new BuildProduct(digest, notes, Map.of());

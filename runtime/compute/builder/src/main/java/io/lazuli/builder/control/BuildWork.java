@@ -35,12 +35,12 @@ record BuildWork(BuildCatalog catalog, BuildSources sources, StoredProjects proj
 
     @Override
     public BuildOutcome<BuildProduct> run(BuildRecord build, Consumer<String> lines, CompletionStage<?> stop) throws IOException {
-        Optional<BuildSpec> spec = BuildExecution.retrying(() -> catalog.spec(build));
+        Optional<BuildSpec> spec = BuildExecution.RETRIES.callUnchecked(() -> catalog.spec(build));
         if (spec.isEmpty()) {
             return new BuildOutcome.Stopped<>();
         }
-        BuildJob job = BuildExecution.retrying(() -> jobOf(build, spec.get()));
-        ToolchainList images = BuildExecution.retrying(() -> Blocking.await(toolchains.toolchains()));
+        BuildJob job = BuildExecution.RETRIES.callUnchecked(() -> jobOf(build, spec.get()));
+        ToolchainList images = BuildExecution.RETRIES.callUnchecked(() -> Blocking.await(toolchains.toolchains()));
         Path source = Files.createTempFile(Files.createDirectories(scratch), "source", ".zip");
         try {
             fetch(build, source);
@@ -52,7 +52,7 @@ record BuildWork(BuildCatalog catalog, BuildSources sources, StoredProjects proj
 
     /** A build runs only once, so its stored source is of no more use. */
     private void fetch(BuildRecord build, Path source) throws IOException {
-        BuildExecution.retrying(() -> {
+        BuildExecution.RETRIES.callUnchecked(() -> {
             sources.read(build.id(), source);
             return null;
         });

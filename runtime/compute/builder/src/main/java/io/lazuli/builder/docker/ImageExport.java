@@ -7,6 +7,7 @@ import io.lazuli.builder.work.Workspace;
 import io.lazuli.host.ids.OwnedFiles;
 import io.lazuli.image.store.ImageStore;
 import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.kernel.pacing.RetryPolicy;
 import io.lazuli.packing.image.Blob;
 import io.lazuli.packing.image.Digests;
 import io.lazuli.packing.image.ImageException;
@@ -24,28 +25,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Takes an image out of buildah, and stores what the cloud lacks of it. Methods block. */
 record ImageExport(ImageStore store, ImageStore.Sender sender, Workspace workspace, BuildahSandbox sandbox) {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ImageExport.class);
     /** The layout's own configuration lacks the health check. */
     private static final String EXPORT = """
             buildah inspect --type image --format '{{.Config}}' "$1" >/out/config.json
             buildah push --quiet "$1" oci:/out
             """;
     private static final String BLOBS = "blobs/sha256/";
-    private static final int MAX_BUSY_ANSWERS = 30;
-    private static final Backoff RETRIES = Backoff.exponential(500, 5_000);
+    private static final RetryPolicy RETRIES = new RetryPolicy(30, Backoff.exponential(500, 5_000), ApiException::isBusy);
 
     /** @param layers by the digests of their plain tars */
     record Stored(ImageLock.Entry entry, Map<String, Blob> layers) {}
-
-    private interface StoreCall<T> {
-        T call() throws IOException;
-    }
 
     /** @param known layers that the cloud may have, by the digests of their plain tars */
     Stored export(String tag, Set<String> volumes, Map<String, Blob> known)
@@ -124,18 +117,10 @@ record ImageExport(ImageStore store, ImageStore.Sender sender, Workspace workspa
         return Files.newInputStream(file);
     }
 
-    private <T> T retrying(StoreCall<T> call) throws IOException, InterruptedException {
-        for (int attempt = 1; ; attempt++) {
+    private <T> T retrying(RetryPolicy.Attempt<T, IOException> call) throws IOException, InterruptedException {
+        return RETRIES.call(() -> {
             workspace.checkActive();
-            try {
-                return call.call();
-            } catch (ApiException e) {
-                if (e.status() != 503 || attempt == MAX_BUSY_ANSWERS) {
-                    throw e;
-                }
-                LOG.debug("The {} waits for the store: {}", workspace.job(), e.getMessage());
-                Thread.sleep(RETRIES.delayMillis(attempt));
-            }
-        }
+            return call.run();
+        });
     }
 }

@@ -4,14 +4,12 @@ import io.lazuli.api.ApiException;
 import io.lazuli.api.image.PullApi;
 import io.lazuli.image.store.ImageStore;
 import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.kernel.pacing.RetryPolicy;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Polls a pull to its end, as a client of the route does. */
 record BlockingPulls(PullRoutes.Puller puller, Backoff retries) implements ImagePulls {
 
-    private static final Logger LOG = LoggerFactory.getLogger(BlockingPulls.class);
     private static final long POLL_MILLIS = 10_000;
     private static final int MAX_BUSY_ANSWERS = 60;
 
@@ -39,16 +37,7 @@ record BlockingPulls(PullRoutes.Puller puller, Backoff retries) implements Image
 
     /** An interrupted poll answers "busy" too, and the pause then throws. */
     private PullApi.Progress poll(ImageStore.Sender sender, PullApi.Pull request) throws InterruptedException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return puller.poll(sender, request, POLL_MILLIS);
-            } catch (ApiException e) {
-                if (e.status() != 503 || attempt == MAX_BUSY_ANSWERS) {
-                    throw e;
-                }
-                LOG.debug("The pull of {} waits: {}", request.reference(), e.getMessage());
-                Thread.sleep(retries.delayMillis(attempt));
-            }
-        }
+        return new RetryPolicy(MAX_BUSY_ANSWERS, retries, ApiException::isBusy)
+                .call(() -> puller.poll(sender, request, POLL_MILLIS));
     }
 }

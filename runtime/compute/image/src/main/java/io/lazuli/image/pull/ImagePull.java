@@ -4,6 +4,7 @@ import io.lazuli.api.ApiException;
 import io.lazuli.api.image.PullApi;
 import io.lazuli.image.store.ImageStore;
 import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.kernel.pacing.RetryPolicy;
 import io.lazuli.packing.image.Blob;
 import io.lazuli.packing.image.ImageConfig;
 import io.lazuli.packing.image.ImageException;
@@ -20,13 +21,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Resolves one reference, and stores the blobs that the caller lacks. Methods block, but for {@link #progress}. */
 final class ImagePull {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ImagePull.class);
 
     private final ImageStore store;
     private final ImageStore.Sender sender;
@@ -98,20 +95,12 @@ final class ImagePull {
     }
 
     /** While the store is busy it begins again, with what is still missing. */
-    void download(Backoff retries) throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                storeMissing();
-                indexes.remember(image, architectures);
-                return;
-            } catch (ApiException e) {
-                if (e.status() != 503 || attempt == PullLimits.MAX_STORE_ATTEMPTS) {
-                    throw e;
-                }
-                LOG.debug("The pull of {} waits for the store: {}", image.digest(), e.getMessage());
-                PullLimits.pause(retries.delayMillis(attempt));
-            }
-        }
+    ImagePull download(Backoff retries) throws IOException, InterruptedException {
+        return new RetryPolicy(PullLimits.MAX_STORE_ATTEMPTS, retries, ApiException::isBusy).call(() -> {
+            storeMissing();
+            indexes.remember(image, architectures);
+            return this;
+        });
     }
 
     private void storeMissing() throws IOException {

@@ -102,10 +102,7 @@ final class ImagePuller implements AutoCloseable {
             resolutions.join(keys.apply(pull.digest()), resolved, () -> pull);
             return pull.progress(true);
         }
-        return follow(downloads.join(keys.apply(pull.digest()), resolved, () -> {
-            pull.download(limits.retries());
-            return pull;
-        }), maxWaitMillis);
+        return follow(downloads.join(keys.apply(pull.digest()), resolved, () -> pull.download(limits.retries())), maxWaitMillis);
     }
 
     private ImagePull resolve(ImageStore.Sender sender, PullTasks.Key key) throws IOException, ImageException {

@@ -5,6 +5,7 @@ import static io.lazuli.storage.model.StorageErrorCode.INTERNAL_ERROR;
 
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.kernel.pacing.RetryPolicy;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.blob.BlobConditions;
 import io.lazuli.storage.partition.blob.BlobService;
@@ -23,23 +24,16 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Packs as blobs. Each volume has a private container of the internal account, which its first pack makes. */
 public final class PackBlobs implements PackInventory {
 
     public static final String CONTAINER_PREFIX = "volume-";
 
-    private static final Logger LOG = LoggerFactory.getLogger(PackBlobs.class);
     /** These outlast a failover of the blob service. */
-    private static final int MAX_ATTEMPTS = 8;
-    private static final Backoff BACKOFF = Backoff.exponential(250, 5_000);
+    private static final RetryPolicy RETRIES = new RetryPolicy(8, Backoff.exponential(250, 5_000),
+            failure -> failure instanceof StorageException || failure instanceof CompletionException);
     private static final int MAX_OPEN_PACKS = 512;
-
-    private interface Attempt<T> {
-        T run() throws SnapshotDamagedException;
-    }
 
     private final SystemBlobs<RuntimeException> blobs;
     private final BiPredicate<String, String> isGone;
@@ -77,22 +71,14 @@ public final class PackBlobs implements PackInventory {
         blobs.deleteContainerIfPresent(CONTAINER_PREFIX + volumeId);
     }
 
-    private static <T> T retrying(Attempt<T> attempt) throws IOException {
-        for (int failures = 1; ; failures++) {
-            try {
-                return attempt.run();
-            } catch (StorageException | CompletionException e) {
-                if (failures == MAX_ATTEMPTS) {
-                    throw new IOException("the cloud's storage does not serve: " + e.getMessage(), e);
-                }
-                LOG.debug("a call of the blob service is repeated", e);
-            }
-            try {
-                Thread.sleep(BACKOFF.delay(failures));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw (IOException) new InterruptedIOException("interrupted").initCause(e);
-            }
+    private static <T> T retrying(RetryPolicy.Attempt<T, SnapshotDamagedException> attempt) throws IOException {
+        try {
+            return RETRIES.call(attempt);
+        } catch (StorageException | CompletionException e) {
+            throw new IOException("the cloud's storage does not serve: " + e.getMessage(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw (IOException) new InterruptedIOException("interrupted").initCause(e);
         }
     }
 

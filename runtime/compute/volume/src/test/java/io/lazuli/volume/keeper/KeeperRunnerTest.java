@@ -39,7 +39,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real keepers below their actors, with a program that runs on its volume. The clock stands still, so no snapshot is periodic. */
+/** Real keepers below their actors, with a program on the volume. The clock stands still, so no snapshot is periodic. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(60)
 class KeeperRunnerTest {

@@ -8,6 +8,7 @@ import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseException.Reason;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.kernel.pacing.RetryPolicy;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.blob.BlobConditions;
@@ -26,13 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The blobs of archives: one private container of the internal account for each database's id. The methods block, and throw what
@@ -46,9 +44,9 @@ public record ArchiveStore(SystemBlobs<RuntimeException> blobs) {
     /** Of one blob before its compression. It divides the size of a segment. */
     static final int MAX_PART_BYTES = 4 << 20;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ArchiveStore.class);
-    private static final int MAX_ATTEMPTS = 8;
-    private static final Backoff BACKOFF = Backoff.exponential(250, 5_000);
+    /** A base backup or restore outlasts a failover of the blob service. */
+    private static final RetryPolicy RETRIES = new RetryPolicy(8, Backoff.exponential(250, 5_000),
+            failure -> failure instanceof StorageException refused && refused.error() != CONTAINER_NOT_FOUND);
     private static final int MAX_CONFLICTS = 10;
     private static final int GZIP_BUFFER_BYTES = 64 << 10;
 
@@ -96,12 +94,13 @@ public record ArchiveStore(SystemBlobs<RuntimeException> blobs) {
         try (OutputStream gzip = new QuickGzip(packed)) {
             gzip.write(bytes);
         }
-        retrying(() -> write(id, name, packed.toByteArray(), BlobConditions.NONE));
+        RETRIES.call(() -> write(id, name, packed.toByteArray(), BlobConditions.NONE));
         return packed.size();
     }
 
     byte[] get(String id, String name) throws IOException, InterruptedException {
-        byte[] packed = retrying(() -> read(id, name)).orElseThrow(() -> new IOException("the archive lacks " + name)).bytes();
+        byte[] packed =
+                RETRIES.call(() -> read(id, name)).orElseThrow(() -> new IOException("the archive lacks " + name)).bytes();
         try (InputStream gzip = new GZIPInputStream(new ByteArrayInputStream(packed), GZIP_BUFFER_BYTES)) {
             byte[] bytes = new byte[MAX_PART_BYTES];
             int length = gzip.readNBytes(bytes, 0, bytes.length);
@@ -133,21 +132,6 @@ public record ArchiveStore(SystemBlobs<RuntimeException> blobs) {
     private Optional<Read> read(String id, String name) {
         return blobs.open(CONTAINER_PREFIX + id, name)
                 .map(blob -> new Read(blobs.read(blob, 0, blob.state().lengthBytes()), blob.state().etag()));
-    }
-
-    /** A base backup or restore outlasts a failover of the blob service. */
-    private static <T> T retrying(Supplier<T> call) throws InterruptedException {
-        for (int failures = 1; ; failures++) {
-            try {
-                return call.get();
-            } catch (StorageException e) {
-                if (failures == MAX_ATTEMPTS || e.error() == CONTAINER_NOT_FOUND) {
-                    throw e;
-                }
-                LOG.debug("a call of the blob service is repeated", e);
-                Thread.sleep(BACKOFF.delay(failures));
-            }
-        }
     }
 
     /** The default level takes three times as long, on the machine of the primary. */
