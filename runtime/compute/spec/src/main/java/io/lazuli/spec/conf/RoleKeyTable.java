@@ -89,7 +89,7 @@ public final class RoleKeyTable {
 
     private static final KeyType<RoleKind> KIND = choice(RoleKind.values());
     private static final KeyType<Integer> CONCURRENCY = count(1, QueueOptions.MAX_CONCURRENCY);
-    private static final KeyType<String> PATH = text("a path in the package", WebConf::path);
+    private static final KeyType<String> PATH = text("a path; `\".\"` is the whole package", WebConf::path);
     private static final KeyType<String> PAGE = text("a file of the package, up to 256 KiB", GatewayConf::page);
     private static final KeyType<String> TIME_ZONE = text("a zone such as `Europe/Berlin`", JobConf::timeZone);
     private static final KeyType<List<String>> WORDS = list("a list of words", ImageConf::words, " ");
@@ -108,40 +108,44 @@ public final class RoleKeyTable {
     public static final List<RoleKey<?>> ROWS = List.of(
             // The code of a role.
             derived("").in(ROLE, "name"),
-            key("kind", KIND, "What the role is.")
+            key("kind", KIND, "What the role is; see [Kinds](#kinds).")
                     .in(ROLE, "kind").byDefault("must be set", role -> KIND.reader().read(role, "kind")).setBy(PACKAGE_ONLY)
                     .since(RoleFeature.UPDATES, kind -> kind == RoleKind.JOB)
                     .since(RoleFeature.ROLE_STATE, kind -> kind == RoleKind.QUEUE || kind == RoleKind.ENTITY)
                     .since(RoleFeature.WORKFLOWS, kind -> kind == RoleKind.WORKFLOW).shownIf(ALWAYS),
-            key("image", text("a reference such as `nginx:1.27`", ImageConf::reference), "The image that the role runs.")
+            key("image", text("a reference such as `nginx:1.27`", ImageConf::reference),
+                    "The image that the role runs; `deploy` resolves it, and notes its digest in the package as `image-lock`.")
                     .in(IMAGE, "reference").byDefault("none", ImageConf::withoutImage).setBy(PACKAGE_ONLY).with(IN_PLACE)
                     .only(new KeyScope(
                             "web roles, workers and jobs", RoleConf::canBeProgram, "an image has kind = web, worker or job")),
             derived("image.digest", role -> role.image().map(ImageLock.Entry::digest).orElse(""))
                     .in(IMAGE, "digest").with(IN_PLACE),
-            key("command", WORDS.readBy(RoleConf::command), "The program and its arguments, or the command of an image.")
+            key("command", WORDS.readBy(RoleConf::command),
+                    "The program and its arguments; for an image the words after its entrypoint, which `--key` can set too.")
                     .in(OPTIONS, "command").byDefault("the executable jar, or the image's", RoleConf::defaultCommand)
                     .setBy(PACKAGE_ONLY).with(LIST_BY_HAND).shownIf(role -> !role.options().web().runsWar())
                     .only(new KeyScope("web roles, workers and jobs", role -> RoleConf.canBeProgram(role) || role.has("class"),
                             "a program has kind = web, worker or job; an actor needs a 'class', as does a queue role, an entity"
                                     + " or a workflow")),
-            key("class", text("the name of a class", RoleConf::roleClass), "The class that implements the role.")
+            key("class", text("the name of a class", RoleConf::roleClass), "It needs a public constructor without parameters.")
                     .in(ROLE, "roleClass", "class").only(NO_IMAGES).setBy(PACKAGE_ONLY)
-                    .byDefault("the only one that the package offers", role -> RoleConf.roleClass(role, "class"))
+                    .byDefault("the only one in `META-INF/services`", role -> RoleConf.roleClass(role, "class"))
                     .shownIf(role -> !role.options().web().servesSite()),
-            key("isolation", choice(Isolation.values()).readBy(RoleConf::isolation), "The process in which the code runs.")
+            key("isolation", choice(Isolation.values()).readBy(RoleConf::isolation), "`node` is only for trusted classes.")
                     .in(ROLE, "isolation").setBy(PACKAGE_ONLY).shownIf(ALWAYS).byDefault("`service`; `process` for a program",
                             role -> role.options().isProgram() ? Isolation.PROCESS : Isolation.SERVICE),
-            key("memory", mebibytes(PackageLimits.MIN_MEMORY_MIB, PackageLimits.MAX_MEMORY_MIB), "The heap of the role's JVM.")
+            key("memory", mebibytes(PackageLimits.MIN_MEMORY_MIB, PackageLimits.MAX_MEMORY_MIB),
+                    "The heap of a class or of `java`; other programs are told it, and only `resources.memory` limits them.")
                     .in(ROLE, "memoryMib").byDefault("128 MiB; 512 MiB for a Java program", RoleConf::defaultMemoryMib)
                     .setBy("--memory").shownIf(ALWAYS),
-            key("stop-timeout", duration(0, PackageLimits.MAX_STOP_TIMEOUT_MILLIS), "How long an instance may take to stop.")
+            key("stop-timeout", duration(0, PackageLimits.MAX_STOP_TIMEOUT_MILLIS), "The time to stop, before it is killed.")
                     .in(ROLE, "stopTimeoutMillis").with(NOT_NULL).shownIf(ALWAYS),
-            key("instances", count(0, PackageLimits.MAX_INSTANCES_PER_ROLE).readBy(RoleConf::instances), "How many run.")
+            key("instances", count(0, PackageLimits.MAX_INSTANCES_PER_ROLE).readBy(RoleConf::instances),
+                    "How many run; a cloud allows 200 unless `lazuli.fabric.max-instances-per-role` says otherwise.")
                     .in(ROLE, "instances").byDefault("1", role -> role.is(RoleKind.JOB) ? 0 : 1).only(NO_JOBS)
                     .setBy("--count").with(IN_PLACE, NOT_NULL).shownIf(ALWAYS),
-            key("settings", entries("texts, numbers and booleans by name", RoleSettings::read, value -> value),
-                    "The role's settings, which a program gets as variables.")
+            key("settings", entries("up to 256 texts, numbers and booleans by name", RoleSettings::read, value -> value),
+                    "A class reads them with `context.setting(NAME)`, and a program gets them as variables.")
                     .in(ROLE, "settings").setBy("--set").with(NOT_NULL),
             derived("").addedTo(ROLE, "secrets", RoleFeature.SECRETS),
             key("required-settings", list("a list of names", RoleSettings::required, ", "),
@@ -149,7 +153,7 @@ public final class RoleKeyTable {
 
             // Its health, its addresses and its updates.
             key("health", text("a path such as `/health`", RoleConf::healthPath), "The path of the health check.")
-                    .in(OPTIONS, "healthPath").byDefault("the port accepts").only(WEB_ROLES),
+                    .in(OPTIONS, "healthPath").byDefault("none; an open port passes").only(WEB_ROLES),
             key("start-timeout", duration(SECOND, HOUR), "How long an instance may take to become Ready.")
                     .in(OPTIONS, "startTimeoutMillis").byDefault("the node's, 5 min"),
             key("heartbeat", duration(SECOND, DAY), "The longest time between two calls of `context.heartbeat()`.")
@@ -161,12 +165,13 @@ public final class RoleKeyTable {
                             new KeyScope("not workflows", role -> !role.is(RoleKind.WORKFLOW),
                                     "is not for kind = workflow; give its steps a time limit")),
             derived("").in(OPTIONS, "ownHeap"),
-            key("routes", list("up to 250 hosts or paths", RoleConf::routes, ","), "Further addresses of the role.")
+            key("routes", list("a list of up to 250 texts", RoleConf::routes, ","),
+                    "Addresses beside the default names: `HOST`, `*.DOMAIN`, `HOST/PREFIX` or `/PREFIX`.")
                     .in(OPTIONS, "routes").byDefault("none", EntityConf::routes).only(WEB_ROLES).setBy("--route").with(IN_PLACE)
                     .since(RoleFeature.several(FormatLevel.GATEWAY, Route.OF_GATEWAY_LEVEL), Route::needGatewayLevel),
             key("max-unavailable", count(1, PackageLimits.MAX_INSTANCES_PER_ROLE), "How many instances an update stops at once.")
                     .addedTo(OPTIONS, "maxUnavailable", RoleFeature.UPDATES).storedIf(HAS_UPDATE_ORDER).byDefault("1")
-                    .only(new KeyScope("workers without ports, actors, queue roles and workflows",
+                    .only(new KeyScope("workers without `ports`, actors, queue roles and workflows",
                             role -> !role.spec().kind().overlaps() && !role.is(RoleKind.JOB),
                             "is only for workers, actors, queue roles and workflows, because an update stops no others first")),
             top(JobConf.BEFORE_UPDATE, "a list of jobs", "The jobs that run before each update, in this order.")
@@ -183,29 +188,29 @@ public final class RoleKeyTable {
                     .in(JOB, "timeoutMillis").only(JOBS),
 
             // Web roles.
-            key("health-timeout", duration(100, 5 * MINUTE), "How long one health check may take.")
+            key("health-timeout", duration(100, 5 * MINUTE), "How long one request of a health check may take.")
                     .in(WEB, "healthTimeoutMillis").byDefault("the node's, 2 s").only(WEB_ROLES),
             key("health-interval", duration(100, 5 * MINUTE), "The time between two health checks that pass.")
                     .in(WEB, "healthIntervalMillis").byDefault("the node's, 1 s").only(WEB_ROLES),
             key("health-statuses", text("such as `\"200, 401\"`", WebConf::healthStatuses), "The statuses that pass a check.")
                     .in(WEB, "healthStatuses").byDefault("`200-399`").only(WEB_ROLES, with("health", "needs a path in 'health'")),
-            key("affinity", choice(List.of(true, false), "cookie", "none"), "Whether a browser stays with its instance.")
+            key("affinity", choice(List.of(true, false), "cookie", "none"), "A cookie keeps a browser with its instance.")
                     .in(WEB, "cookieAffinity").byDefault("`none`; `cookie` for a WAR", role -> role.has(WebConf.WAR))
                     .only(WEB_ROLES).shownIf(role -> role.options().web().cookieAffinity() || role.options().web().runsWar()),
             key("request-target", choice(List.of(false, true), "encoded", "raw"),
                     "With `raw` the gateway passes path and query on as they came.").in(WEB, "rawTarget").only(WEB_ROLES),
-            key(WebConf.WAR, PATH.readBy(WebConf::codePath), "The WAR that Lazuli's servlet container runs.")
+            key(WebConf.WAR, PATH.readBy(WebConf::codePath), "The file or folder that the servlet container runs.")
                     .in(WEB, "war").only(NO_IMAGES, WEB_ROLES).setBy(PACKAGE_ONLY),
-            key("sessions", choice(List.of(false, true), "memory", "stored"), "Where the servlet container keeps sessions.")
+            key("sessions", choice(List.of(false, true), "memory", "stored"), "`stored` keeps sessions in the cloud's storage.")
                     .in(WEB, "storedSessions")
                     .only(WEB_ROLES, with(WebConf.WAR, "is only for a WAR that Lazuli's servlet container runs")),
             key(WebConf.SITE, PATH.readBy(WebConf::codePath), "The folder that is served as a static site.")
                     .in(WEB, "site").only(NO_IMAGES, WEB_ROLES).setBy(PACKAGE_ONLY).with(TO_ROLE_HOST),
-            key("fallback", PATH, "The file of the site that answers for pages that do not exist.")
+            key("fallback", text("a file in the site's folder", WebConf::path), "It answers for pages that do not exist.")
                     .in(WEB, "fallback").only(WEB_ROLES, with(WebConf.SITE, "is only for a static site")).with(TO_ROLE_HOST),
 
             // Queues.
-            ofQueue("queue", text("the name of a queue", QueueConf::name), "name", "The queue whose messages the role takes.")
+            ofQueue("queue", text("3 to 56 of a-z, 0-9 and single hyphens", QueueConf::name), "name", "The queue that it reads.")
                     .byDefault("the name of a queue role", QueueConf::defaultName).only(QUEUE_READERS),
             ofQueue("concurrency", CONCURRENCY, "concurrency", "How many messages or steps one instance handles at once.")
                     .byDefault("16; 64 for a workflow").readIf(role -> !role.is(RoleKind.WORKFLOW))
@@ -214,13 +219,13 @@ public final class RoleKeyTable {
             ofQueue("max-attempts", count(1, QueueOptions.MAX_ATTEMPTS), "maxAttempts",
                     "After so many failed attempts a message goes to the poison queue.").only(QUEUE_READERS),
             ofQueue("encoding", choice(List.of(false, true), "text", "base64"), "base64",
-                    "With `base64` each message is decoded to UTF-8 text.").only(QUEUE_READERS, new KeyScope(
+                    "`base64` decodes to UTF-8, as for Azure Functions.").only(QUEUE_READERS, new KeyScope(
                             "only `text` with `blobs`", role -> !role.has("blobs") || role.string("encoding").equals("text"),
                             "is not for a role with 'blobs', whose messages the cloud writes")),
             ofQueue("retry-delay", duration(0, QueueOptions.MAX_RETRY_DELAY_MILLIS), "retryDelayMillis",
-                    "The wait after the first failure, which doubles with each further one.").only(QUEUE_READERS),
+                    "The wait after the first failure, rounded up to seconds; it doubles up to 1 h.").only(QUEUE_READERS),
             ofQueue("visibility-timeout", duration(5 * SECOND, HOUR), "visibilityTimeoutMillis",
-                    "How long the message of a dead instance stays hidden.").only(QUEUE_READERS),
+                    "How long the message of a dead instance stays hidden; a handler may take longer.").only(QUEUE_READERS),
             key("blobs", text("`CONTAINER[/PREFIX]`", QueueConf::blobs), "The blobs whose changes the role takes.")
                     .addedTo(QUEUE, "blobs", RoleFeature.one(FormatLevel.SYNC, "the key blobs").atUpload("")).with(TO_ROLE_HOST)
                     .only(kinds("queue roles", "is only for kind = queue", RoleKind.QUEUE),
@@ -228,13 +233,13 @@ public final class RoleKeyTable {
                                     + " which the cloud keeps a queue, or the messages of a queue of yours")),
 
             // Entities.
-            key("state", text("the name of a command", SettingsReader::string), "The command whose answer shows a key's state.")
+            key("state", text("a command without data", SettingsReader::string), "`lazuli entities --key` shows its answer.")
                     .in(ENTITY, "stateCommand").only(ENTITIES).setBy(PACKAGE_ONLY),
             key("idle-timeout", duration(SECOND, 30 * DAY), "The time from a key's last command to its sleep.")
                     .in(ENTITY, "idleTimeoutMillis").only(ENTITIES).shownIf(IS_ENTITY),
-            key("max-live", count(1, EntityOptions.MAX_LIVE), "How many keys one instance keeps awake.")
+            key("max-live", count(1, EntityOptions.MAX_LIVE), "Beyond so many live keys an instance puts old ones to sleep.")
                     .in(ENTITY, "maxLive").only(ENTITIES).shownIf(IS_ENTITY),
-            key("http", list("up to 100 commands", EntityConf::commands, ", "), "The commands that the gateway passes on.")
+            key("http", list("a list of up to 100 commands", EntityConf::commands, ", "), "The gateway passes these on.")
                     .in(ENTITY, "httpCommands").only(ENTITIES).setBy(PACKAGE_ONLY).with(TO_ROLE_HOST),
             key("writes", choice(List.of(false, true), "one-by-one", "pipelined"),
                     "With `pipelined` a key goes on while its events are being stored.")
@@ -244,39 +249,40 @@ public final class RoleKeyTable {
             key(NetworkConf.PRIVATE, FLAG, "Whether only its project reaches the role's HTTP.")
                     .in(NETWORK, "isPrivate", "private").only(HTTP_ROLES.saying("is only for kind = web and for entities with"
                             + " 'http'; the ports of other roles are private unless they are published")),
-            key(NetworkConf.CLIENT_NETWORKS, RANGES, "The clients from which the gateway takes the role's requests.")
+            key(NetworkConf.CLIENT_NETWORKS, RANGES, "The gateway takes requests only from these; public ports have their own.")
                     .in(NETWORK, "clientNetworks").byDefault("all clients")
                     .only(HTTP_ROLES.saying("is only for kind = web and for entities with 'http'; a public port has its own, as"
                             + " in publish { ssh { port = 2222, client-networks = [\"10.0.0.0/8\"] } }"),
-                            new KeyScope("not private", role -> !role.options().network().isPrivate(),
+                            new KeyScope("not with `private`", role -> !role.options().network().isPrivate(),
                                     "has no effect on a private role, which only its project reaches")),
-            key(NetworkConf.PORTS, entries("up to 16 numbers by name", NetworkConf::ports, String::valueOf),
-                    "A TCP port on which each instance listens.")
+            key(NetworkConf.PORTS, entries("1 to 65,535", NetworkConf::ports, String::valueOf),
+                    "One of up to 16 TCP ports on which each instance listens; not 80 for a web role, nor for a static site.")
                     .in(NETWORK, "ports").byName(NetworkConf.OF_PORT, NetworkConf.NO_KEY_OF_PORT)
                     .only(new KeyScope("web roles and workers",
                             role -> role.is(RoleKind.WEB, RoleKind.WORKER) || role.entries(NetworkConf.PORTS).isEmpty(),
                             "is only for kind = web and kind = worker")),
             key(NetworkConf.PUBLISH, list("a number, `off` or a block", NetworkConf::published, "").shownBy(NetworkConf::values),
-                    "Every edge machine offers the port of that name.")
+                    "Every edge machine offers the port that `ports` declares under this name.")
                     .in(NETWORK, "published").byName(NetworkConf.OF_PORT, NetworkConf.NO_KEY_OF_PORT),
-            key("publish.NAME.port", NetworkConf.PORT_NUMBER, "The number on the edge machines, or `off`.")
+            key("publish.NAME.port", NetworkConf.PORT_NUMBER, "The public number, or `off`; by hand it is `publish.NAME`.")
                     .since(RoleFeature.NETWORKS).byDefault("must be set").with(UNDOUBTED),
             key("publish.NAME.tls", unread("`on`, `off` or a host"), "The edge ends TLS with the certificate of this host.")
                     .since(RoleFeature.NETWORKS).byDefault("`off`"),
-            key("publish.NAME.proxy-protocol", NetworkConf.PROXY_VERSION, "Whether a PROXY header names the client.")
+            key("publish.NAME.proxy-protocol", NetworkConf.PROXY_VERSION, "A PROXY header tells the client's address.")
                     .since(RoleFeature.NETWORKS).byDefault("`off`"),
             key("publish.NAME.client-networks", RANGES, "The clients that may connect.")
                     .since(RoleFeature.NETWORKS).byDefault("all clients"),
 
             // The gateway.
-            key("protocol", choice(HttpProtocol.values()).readBy(GatewayConf::protocol), "What a program or image speaks.")
+            key("protocol", choice(HttpProtocol.values()).readBy(GatewayConf::protocol),
+                    "What a program or image speaks without TLS; a class, a WAR and a site have `http1`.")
                     .in(GATEWAY, "protocol").only(HTTP_ROLES),
             key("health-service", text("a name such as `shop.Cart`", GatewayConf::healthService),
-                    "The name for which gRPC's health check asks.")
+                    "The name for which gRPC's health check asks; it needs `protocol = grpc` and no `health`.")
                     .in(GATEWAY, "healthService").byDefault("the whole server").only(HTTP_ROLES),
             ofPolicy("compression", KeyType.of("`on` or `off`", SettingsReader::bool, on -> on ? "on" : "off"),
-                    "Whether the gateway compresses answers.").in(GATEWAY, "policy.compression"),
-            ofPolicy(GatewayConf.CANONICAL_HOST, text("a host of the role", GatewayConf::canonicalHost),
+                    "Whether answers are compressed; a static site's always are.").in(GATEWAY, "policy.compression"),
+            ofPolicy(GatewayConf.CANONICAL_HOST, text("a route's host or a default name", GatewayConf::canonicalHost),
                     "The host to which the role's other hosts redirect.").in(GATEWAY, "policy.canonicalHost"),
             ofPolicy(GatewayConf.SILENCE_TIMEOUT, SILENCE, "How long a request may go without a byte in either direction.")
                     .in(GATEWAY, "policy.limits.silenceTimeoutMillis").byDefault("the node's, 60 s"),
@@ -284,30 +290,30 @@ public final class RoleKeyTable {
                     .in(GATEWAY, "policy.limits.streamSilenceTimeoutMillis").byDefault("the node's, 1 h"),
             ofPolicy(GatewayConf.MAX_BODY_SIZE, bytes(1, GatewayConf.MAX_BODY_BYTES), "The largest body of a request.")
                     .in(GATEWAY, "policy.limits.maxBodyBytes").byDefault("the node's, 1 GiB"),
-            ofPolicy("rate-limit", KeyType.of("`off`, or such as `100/s`", GatewayConf::rateRequests, String::valueOf),
-                    "How many requests one client address may send.").in(GATEWAY, "policy.limits.rateRequests")
+            ofPolicy("rate-limit", KeyType.of("`off`, `100/s`, `30/m` or `5000/h`", GatewayConf::rateRequests, String::valueOf),
+                    "The requests of one client address, up to 1,000,000.").in(GATEWAY, "policy.limits.rateRequests")
                     .byDefault("`off`").shownAs(GatewayConf::rateText),
             derived("", GatewayConf::ratePeriodMillis).in(GATEWAY, "policy.limits.ratePeriodMillis").with(IN_PLACE),
             ofPolicy("rate-burst", count(1, GatewayConf.MAX_RATE_REQUESTS), "How many of these requests may come at once.")
                     .in(GATEWAY, "policy.limits.rateBurst").only(with("rate-limit", "needs a 'rate-limit', such as 100/s"))
                     .readIf(role -> role.options().web().policy().limits().rateRequests() > 0)
                     .byDefault("the count of `rate-limit`", role -> role.options().web().policy().limits().rateRequests()),
-            ofPolicy(PageKeys.ERROR, PAGE, "The page that the gateway shows when the role cannot answer.")
+            ofPolicy(PageKeys.ERROR, PAGE, "The page that replaces the gateway's own errors for the role.")
                     .in(GATEWAY, "policy.errorPage.path", "errorPage").byDefault("that of the role `web`"),
             ofPolicy(PageKeys.MAINTENANCE, PAGE, "The page that the gateway shows during maintenance.")
                     .in(GATEWAY, "policy.maintenancePage.path", "maintenancePage").byDefault("that of the role `web`"),
             ofPolicy(GatewayConf.RESPONSE_HEADERS,
-                    entries("up to 32 texts by name", ResponseHeaderConf::read, value -> value.isEmpty() ? "\"\"" : value),
-                    "The value of that header in every answer; an empty one removes it.")
+                    entries("a text in ASCII", ResponseHeaderConf::read, value -> value.isEmpty() ? "\"\"" : value),
+                    "One of up to 32 headers that every answer gets; an empty value removes the header.")
                     .in(GATEWAY, "policy.responseHeaders").byName(ResponseHeaderConf.OF_HEADER,
                             "names no header; write it as in web.response-headers.X-Frame-Options=DENY"),
 
             // The size and the number of instances.
-            key("resources", BLOCK, "What one instance may use.").since(RoleFeature.SCALING),
-            key("resources.memory", mebibytes(PackageLimits.MIN_MEMORY_MIB, 1 << 20), "The memory of all its processes.")
+            key("resources", BLOCK, "What one instance needs and may use.").since(RoleFeature.SCALING),
+            key("resources.memory", mebibytes(PackageLimits.MIN_MEMORY_MIB, 1 << 20), "Its memory; above that it is killed.")
                     .in(SIZING, "resources.memoryMib").with(UNDOUBTED),
-            key("resources.cpu", KeyType.of("0.01 to 1024, or such as `500m`", SizingConf::millicores, count -> count + "m"),
-                    "Its cores.").in(SIZING, "resources.cpuMillicores"),
+            key("resources.cpu", KeyType.of("0.01 to 1,024, or such as `500m`", SizingConf::millicores, count -> count + "m"),
+                    "Its cores; beyond them it has to wait.").in(SIZING, "resources.cpuMillicores").byDefault("none"),
             key("rebalance", KeyType.of("`true` or `false`", (role, key) -> !role.bool(key), pinned -> String.valueOf(!pinned)),
                     "Whether its instances may be moved to even out the nodes.")
                     .in(SIZING, "pinned").only(NO_JOBS).with(IN_PLACE),
@@ -339,7 +345,7 @@ public final class RoleKeyTable {
                     .byDefault("70 in a rule without any other target",
                             role -> SizingConf.implies(role, own -> !SizingConf.hasWork(own)) ? 70 : 0),
             ofScale("timetable", text("such as `\"Mon-Fri 08:00-18:00 = 5\"`", SizingConf::timetable), "timetable",
-                    "The fewest instances by the time of the week."),
+                    "The fewest instances by the time of the week; a list can have 32 entries."),
             ofScale("time-zone", TIME_ZONE, "timeZone", "The zone of the timetable.")
                     .only(with("scale.timetable", "is only for a timetable"))
                     .shownIf(role -> !role.scaleRule().timetable().isEmpty()),
@@ -351,8 +357,8 @@ public final class RoleKeyTable {
                     "Whether the role gets a managed identity in the place of a key.").in(IDENTITY, "managed"),
             key(IdentityConf.SIGN_IN, choice(SignInRule.Mode.values()), "Whether the gateway signs the role's users in.")
                     .in(IDENTITY, "signIn.mode", "signIn").only(SIGN_IN_ROLES),
-            key(IdentityConf.GROUPS, list("a list of groups", IdentityConf::groups, ", "), "A user needs one of these groups.")
-                    .in(IDENTITY, "signIn.groups").byDefault("all local users").only(SIGN_IN_ROLES, WITH_SIGN_IN),
+            key(IdentityConf.GROUPS, list("a list of groups", IdentityConf::groups, ", "), "A caller needs one of these groups.")
+                    .in(IDENTITY, "signIn.groups").byDefault("local users and clients").only(SIGN_IN_ROLES, WITH_SIGN_IN),
             key(IdentityConf.EXEMPT, list("a list of paths", IdentityConf::exempt, ", "), "The paths that need no sign-in.")
                     .in(IDENTITY, "signIn.exempt").only(SIGN_IN_ROLES, WITH_SIGN_IN),
             key(IdentityConf.ORIGINS, list("a list of origins", IdentityConf::origins, ", "),
@@ -369,8 +375,8 @@ public final class RoleKeyTable {
             derived("files.digest", MountedFiles::digest).in(IMAGE, "filesDigest"),
             key("image.architectures", ImageConf.MANIFESTS, "").in(IMAGE, "manifests").with(DERIVED)
                     .byDefault("", role -> role.image().map(ImageLock.Entry::manifests).orElse(Map.of())),
-            key(MountedFiles.KEY, entries("up to 64 paths by their paths inside", MountedFiles::read, path -> path),
-                    "The files and folders that are mounted read-only.").in(IMAGE, "files").only(IMAGES).setBy(PACKAGE_ONLY),
+            key(MountedFiles.KEY, entries("up to 64 of `\"/INSIDE\" = PATH`", MountedFiles::read, path -> path),
+                    "Files and folders of the package, mounted read-only.").in(IMAGE, "files").only(IMAGES).setBy(PACKAGE_ONLY),
             key(ImageConf.ALIASES, list("up to 16 host names", ImageConf::aliases, ", "), "Further names within its deployment.")
                     .in(IMAGE, "aliases").only(IMAGES).with(LIST_BY_HAND),
             key(DependencyConf.DEPENDS_ON, ROLES, "It starts when each role has a Ready instance, and each job has succeeded.")
@@ -385,7 +391,7 @@ public final class RoleKeyTable {
             ofImage("stop-signal", text("such as `SIGQUIT`", ImageConf::stopSignal), "The signal that asks the program to stop.")
                     .in(PROCESS, "stopSignal"),
             ofImage("entrypoint", WORDS.shownBy((key, words) -> Map.of(key, words.isEmpty() ? "[]" : String.join(" ", words))),
-                    "It replaces the image's entrypoint and drops its command.").in(PROCESS, "entrypoint").with(LIST_BY_HAND)
+                    "A new one drops the image's command; `[]` means none.").in(PROCESS, "entrypoint").with(LIST_BY_HAND)
                     .shownIf(role -> role.options().image().process().replacesEntrypoint()),
             ofImage(ImageConf.HEALTH_CHECK, KeyType.of("`on`, `off` or a block", ImageConf::healthCheckIsOff, off -> "off"),
                     "The health check that runs beside the program.").in(HEALTH, "disabled"),
@@ -401,31 +407,31 @@ public final class RoleKeyTable {
 
             // Volumes.
             key(VolumeConf.UPDATE, choice(List.of(true, false), "stop-first", "default"),
-                    "With `stop-first` an instance stops before its successor starts.").in(VOLUMES, "stopFirst")
+                    "With `stop-first` or a volume, an instance stops before its successor starts.").in(VOLUMES, "stopFirst")
                     .only(NO_JOBS.saying("a job has no instances that an update could stop; remove this key")),
-            key(VolumeConf.VOLUMES_OF, unread("a role, or `\"\"` for none"), "The role whose volumes the job uses.")
+            key(VolumeConf.VOLUMES_OF, unread("a role, or `\"\"` for none"), "The role whose volumes a program uses.")
                     .in(VOLUMES, "ownerRole").byDefault("the role with volumes, for a job in `before-update`")
                     .readIf(role -> false).only(JOBS.saying(
                             "is only for kind = job, because instances share no volume; give it its own 'volumes'")),
             derived("").in(VOLUMES, "ownerIndex"),
             key(VolumeConf.VOLUMES, list("`on`, `off` or a block", VolumeConf::mounts, "").shownBy(VolumeConf::values),
-                    "A directory that outlives the instance; a program or image can have 8, but no job.")
+                    "A directory that outlives the instance; a program or image that is no job can have 8.")
                     .in(VOLUMES, "mounts")
                     .byDefault("those that an image declares", role -> VolumeConf.withDeclared(role, List.of()))
                     .shownIf(role -> role.options().volumes().ownerRole().isEmpty()).byName(VolumeConf.OF_VOLUME,
                             "is no key of a volume; write --volume [ROLE.]NAME[=PATH][,size=SIZE], or web.volumes.data.size=20G"),
-            key("volumes.NAME.path", unread("a directory"), "Where the volume is mounted.")
-                    .since(RoleFeature.VOLUMES).byDefault("the name"),
-            key("volumes.NAME.size", VolumeConf.SIZE_BYTES, "The most that the volume of one instance may hold.")
+            key("volumes.NAME.path", unread("a directory"), "It lies in the package; in a sandbox it may begin with `~/` or `/`.")
+                    .since(RoleFeature.VOLUMES).byDefault("the name; for an image the `VOLUME` of that name"),
+            key("volumes.NAME.size", VolumeConf.SIZE_BYTES, "The limit for each instance; it cannot go below what is used.")
                     .since(RoleFeature.VOLUMES).byDefault("10 GiB"),
 
             // The other keys at the top.
             top("name", "1 to 63 of a-z, 0-9 and inner hyphens", "The name of the deployment, unless a command gives one."),
-            top("roles", "up to 100 blocks by name", "The roles.").byDefault("must be set"),
+            top("roles", "up to 100 blocks by name", "The roles, whose names have the form of `name`.").byDefault("must be set"),
             top(ServiceConf.BUILD, "one line for a shell", "The command that builds the folder.").since(RoleFeature.BUILDS),
             top(ImageLock.KEY, "", "").since(RoleFeature.IMAGES).with(DERIVED),
             top(MountedFiles.DIGESTS, "", "").since(RoleFeature.IMAGES).with(DERIVED),
-            RoleKeyTable.<List<DatabaseRef>>top(DatabaseConf.KEY, "up to 8 names", "The databases that all roles get.")
+            RoleKeyTable.<List<DatabaseRef>>top(DatabaseConf.KEY, "a list of up to 8 names", "The databases that all roles get.")
                     .addedTo(MORE_OPTIONS, "databases", RoleFeature.DATABASES).setBy(RoleKey.KEY_OPTION).shownIf(NEVER)
                     .since(RoleFeature.one(FormatLevel.REPORTS, "--database").atUpload(""),
                             databases -> databases.stream().anyMatch(DatabaseRef::isBound))
