@@ -1,5 +1,6 @@
 package io.lazuli.packing;
 
+import io.lazuli.kernel.files.BulkInputStream;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -147,7 +148,7 @@ final class TarReader {
     }
 
     /** Counts what is read, and fails beyond a limit. */
-    private static final class Metered extends InputStream {
+    private static final class Metered extends BulkInputStream {
 
         private final InputStream in;
         private long bytes;
@@ -155,12 +156,6 @@ final class TarReader {
 
         Metered(InputStream in) {
             this.in = in;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
         }
 
         @Override

@@ -3,15 +3,15 @@ package io.lazuli.backup;
 import io.lazuli.api.backup.Content;
 import io.lazuli.api.backup.RestoreTarget;
 import io.lazuli.backup.pack.Catalog;
+import io.lazuli.kernel.files.BulkInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.Objects;
 import java.util.function.IntConsumer;
 
 /**
  * The bytes of a content, one part in memory. No byte of a part is given out before its checksum is right. One reader at a time.
  */
-final class ContentStream extends InputStream {
+final class ContentStream extends BulkInputStream {
 
     private final Catalog catalog;
     private final Content content;
@@ -26,12 +26,6 @@ final class ContentStream extends InputStream {
         this.catalog = catalog;
         this.content = content;
         this.onBytes = onBytes;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

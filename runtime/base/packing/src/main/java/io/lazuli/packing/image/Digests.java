@@ -1,5 +1,6 @@
 package io.lazuli.packing.image;
 
+import io.lazuli.kernel.files.BulkInputStream;
 import io.lazuli.kernel.files.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,7 +66,7 @@ public final class Digests {
         return PREFIX + HexFormat.of().formatHex(hash.digest());
     }
 
-    private static final class Verifying extends InputStream {
+    private static final class Verifying extends BulkInputStream {
 
         private final InputStream in;
         private final Blob expected;
@@ -76,12 +77,6 @@ public final class Digests {
         Verifying(InputStream in, Blob expected) {
             this.in = in;
             this.expected = expected;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return readNBytes(one, 0, 1) == 0 ? -1 : one[0] & 0xff;
         }
 
         @Override

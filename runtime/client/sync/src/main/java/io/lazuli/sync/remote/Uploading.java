@@ -1,5 +1,6 @@
 package io.lazuli.sync.remote;
 
+import io.lazuli.kernel.files.BulkInputStream;
 import io.lazuli.storage.client.BlobCalls;
 import io.lazuli.storage.client.FileBlobs;
 import io.lazuli.storage.client.StorageAnswer;
@@ -11,7 +12,6 @@ import io.lazuli.sync.RemoteException.Reason;
 import io.lazuli.sync.remote.Blocks.Block;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -166,19 +166,13 @@ record Uploading(Connection cloud, String name, Optional<String> expected, Remot
     }
 
     /** Holds back its last bytes until the check has passed. */
-    private final class Content extends InputStream {
+    private final class Content extends BulkInputStream {
 
         private final AtomicReference<IOException> failure;
         private long position;
 
         Content(AtomicReference<IOException> failure) {
             this.failure = failure;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.packages;
 
+import io.lazuli.kernel.files.BulkInputStream;
 import io.lazuli.packing.ZipSource;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -12,14 +13,8 @@ record StoredZip(StoredPackages packages, String digest, long lengthBytes) imple
 
     @Override
     public InputStream openAt(long offset) {
-        return new BufferedInputStream(new InputStream() {
+        return new BufferedInputStream(new BulkInputStream() {
             private long position = offset;
-
-            @Override
-            public int read() throws IOException {
-                byte[] one = new byte[1];
-                return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
-            }
 
             @Override
             public int read(byte[] target, int start, int maxBytes) throws IOException {

@@ -1,17 +1,17 @@
 package io.lazuli.admin.upload;
 
+import io.lazuli.kernel.files.BulkInputStream;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** A request's body for one thread that may block. The network waits for the reader, so only a few buffers are in memory. */
-public final class RequestStream extends InputStream {
+public final class RequestStream extends BulkInputStream {
 
     private static final int MAX_BUFFERS = 64;
     private static final long MAX_SILENCE_SECONDS = 120;
@@ -41,12 +41,6 @@ public final class RequestStream extends InputStream {
         request.endHandler(end -> events.add(new End()));
         request.exceptionHandler(cause -> events.add(new Broken(cause)));
         request.fetch(MAX_BUFFERS);
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override
