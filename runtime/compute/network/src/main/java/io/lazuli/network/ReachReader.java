@@ -1,6 +1,5 @@
 package io.lazuli.network;
 
-import io.lazuli.api.Resource;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.HostPort;
@@ -10,7 +9,6 @@ import io.lazuli.service.ClusterMembers;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.network.NetworkPolicy;
-import io.lazuli.service.projects.Ownership;
 import io.lazuli.service.projects.Projects;
 import io.lazuli.spec.instance.Tenancy;
 import java.io.IOException;
@@ -99,16 +97,12 @@ final class ReachReader {
     void readOwnership() {
         if (policy.get().getValue().projectCount() == 2 && node.machineClock().nanos() - ownershipDueNanos >= 0) {
             ownershipDueNanos = node.machineClock().nanos() + OWNERSHIP_INTERVAL.toNanos();
-            node.require(Projects.class).ownership().thenAccept(this::learnOwnership).exceptionally(failure -> {
-                LOG.debug("The deployments of the default project are not known", failure);
-                return null;
-            });
+            node.require(Projects.class).ownership().thenAccept(all -> defaultInUse = all.hasDefaultDeployment())
+                    .exceptionally(failure -> {
+                        LOG.debug("The deployments of the default project are not known", failure);
+                        return null;
+                    });
         }
-    }
-
-    private void learnOwnership(Ownership all) {
-        defaultInUse = all.projects().entrySet().stream().anyMatch(owned -> owned.getKey().kind() == Resource.Kind.DEPLOYMENT
-                && owned.getValue().equals(Resource.DEFAULT_PROJECT));
     }
 
     /** Looks up those of these hosts that are new. */

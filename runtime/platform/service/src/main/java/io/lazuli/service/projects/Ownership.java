@@ -15,4 +15,10 @@ public record Ownership(Map<Resource, String> projects) {
     public Optional<String> of(Resource resource) {
         return Optional.ofNullable(resource.kind() == Resource.Kind.PROJECT ? resource.name() : projects.get(resource));
     }
+
+    /** Whether the default project owns a deployment. */
+    public boolean hasDefaultDeployment() {
+        return projects.entrySet().stream().anyMatch(owned -> owned.getKey().kind() == Resource.Kind.DEPLOYMENT
+                && owned.getValue().equals(Resource.DEFAULT_PROJECT));
+    }
 }

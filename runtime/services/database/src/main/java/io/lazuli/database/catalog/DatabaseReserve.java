@@ -1,39 +1,22 @@
 package io.lazuli.database.catalog;
 
-import io.lazuli.api.Resource;
 import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.Definition.Life;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.ReservedPool;
+import io.lazuli.service.projects.Ownership;
 import io.lazuli.service.projects.Project;
 import io.lazuli.service.projects.Projects;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps a part of the cloud's databases free for each project, by the rule of {@link ReservedPool}. */
 record DatabaseReserve(List<String> sharingProjects) {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DatabaseReserve.class);
-    private static final long CONTROLLER_TIMEOUT_MILLIS = 2_000;
-
     /** The default project has a share only if it owns a deployment or a database. It blocks. */
     static DatabaseReserve of(Projects projects) {
         List<String> all = Blocking.await(projects.list()).stream().map(Project::name).toList();
-        return new DatabaseReserve(all.stream().filter(
-                name -> !name.equals(Resource.DEFAULT_PROJECT) || (all.size() > 1 && mayOwnDeployment(projects, name))).toList());
-    }
-
-    /** Databases need no controller. Without its answer the project keeps its share. */
-    private static boolean mayOwnDeployment(Projects projects, String project) {
-        return Blocking.await(projects.ownership().thenApply(all -> all.projects().entrySet().stream()
-                        .anyMatch(owned -> owned.getKey().kind() == Resource.Kind.DEPLOYMENT && owned.getValue().equals(project)))
-                .toCompletableFuture().orTimeout(CONTROLLER_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).exceptionally(failure -> {
-                    LOG.debug("the deployments of project '{}' are not known now", project, failure);
-                    return true;
-                }));
+        return new DatabaseReserve(Projects.sharing(all, () -> projects.ownership().thenApply(Ownership::hasDefaultDeployment)));
     }
 
     /** Fails if a database of that name would take the reserve of other projects. The catalog checks the cloud's own limit. */
