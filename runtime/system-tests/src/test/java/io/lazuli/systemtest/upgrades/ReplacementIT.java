@@ -5,6 +5,7 @@ import static io.lazuli.systemtest.load.NumberedOrders.NAME;
 import static io.lazuli.systemtest.load.NumberedOrders.PATH;
 import static io.lazuli.systemtest.load.NumberedOrders.SIGNATURE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.azure.data.tables.TableServiceClient;
@@ -26,13 +27,17 @@ import io.lazuli.testing.process.Launcher;
 import io.lazuli.testing.process.LazuliCloud;
 import io.lazuli.testsupport.Area;
 import io.vertx.core.http.HttpMethod;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The long form of {@link UpgradeIT}, as clients behind a load balancer meet it. Each node is drained, stopped and started with
  * this build, under requests at a constant rate to a queue, a table, blobs and web roles. None fails, and none is repeated.
+ * While the versions are mixed, a {@link MixedDeployment} is made and used under a controller of each version.
  *
  * <p>{@code -Dlazuli.upgrade.from=DIR} names the distribution that the cloud begins with; without it that is this build.
  * {@code -Dlazuli.fault.requestsPerSecond} is 60.
@@ -57,6 +63,7 @@ class ReplacementIT {
     private static final int CHECKS = 4;
     /** Too large to be kept in a row. */
     private static final String BLOB = "b".repeat(40_000);
+    private static final Pattern CONTROLLER_START = Pattern.compile("fabric controller of epoch (\\d+) reads");
 
     private LazuliCloud cloud;
     private LoadBalancer balancer;
@@ -80,7 +87,7 @@ class ReplacementIT {
             Traffic.create(attempt -> blobs.createIfNotExists());
             cloud.nodeIds().forEach(node -> balancer.await(node, true, 1));
 
-            ConstantRateClient.Report report = replaceAllUnderLoad();
+            ConstantRateClient.Report report = replaceAllUnderLoad(old, files);
 
             System.out.println("from " + old + ": " + report);
             assertEquals(Map.of(), report.refused(), () -> failed(report));
@@ -92,20 +99,39 @@ class ReplacementIT {
         }
     }
 
-    private ConstantRateClient.Report replaceAllUnderLoad() throws InterruptedException {
+    private ConstantRateClient.Report replaceAllUnderLoad(Path old, Path files) throws InterruptedException, IOException {
         try (ConstantRateClient client = new ConstantRateClient(REQUESTS_PER_SECOND, operations(cloud, balancer))) {
             client.awaitSuccesses(STEADY_SUCCESSES);
-            cloud.use(Launcher.built());
-            for (String node : cloud.nodeIds()) {
-                replace(node);
-                client.awaitSuccesses(STEADY_SUCCESSES);
-            }
+            replace("node-1", Launcher.built(), client);
+            MixedDeployment early = new MixedDeployment(cloud, "early", files, "node-1", "node-3");
+            early.assertBothSidesWork();
+            assertNotEquals("node-1", controllerNode());
+
+            replace("node-2", Launcher.built(), client);
+            // The controller runs on the oldest member. So a new one meets an old agent only if that has started again.
+            replace("node-3", old, client);
+            early.assertAdopted();
+            early.remove();
+            new MixedDeployment(cloud, "late", files, "node-3", "node-1").assertBothSidesWork();
+            assertEquals("node-1", controllerNode());
+
+            replace("node-3", Launcher.built(), client);
             return client.finish();
         }
     }
 
-    private void replace(String node) {
-        System.out.println(Instant.now() + " replacing " + node);
+    private String controllerNode() throws IOException {
+        TreeMap<Long, String> byEpoch = new TreeMap<>();
+        for (String node : cloud.nodeIds()) {
+            CONTROLLER_START.matcher(Files.readString(cloud.data().resolve(node).resolve("log/node.log"))).results()
+                    .forEach(start -> byEpoch.put(Long.valueOf(start.group(1)), node));
+        }
+        return byEpoch.lastEntry().getValue();
+    }
+
+    private void replace(String node, Path launcher, ConstantRateClient client) throws InterruptedException, IOException {
+        System.out.println(Instant.now() + " replacing " + node + " by " + launcher);
+        cloud.use(launcher);
         cloud.command("node", "drain", node);
         balancer.await(node, false, CHECKS);
         cloud.stop(node);
@@ -113,8 +139,12 @@ class ReplacementIT {
         cloud.command("node", "resume", node);
         balancer.await(node, true, CHECKS);
         String classPath = ProcessHandle.of(cloud.pid(node)).flatMap(process -> process.info().commandLine()).orElseThrow();
-        assertTrue(classPath.contains("runtime/node/target/lazuli/lib"), classPath);
+        String libraries = launcher.equals(Launcher.built()) ? "node/target/lazuli/lib" : "lib";
+        assertTrue(classPath.contains(launcher.toRealPath().getParent().resolveSibling(libraries).toString()), classPath);
         cloud.nodeIds().forEach(asking -> cloud.nodeIds().forEach(asked -> awaitKnown(asking, asked)));
+        cloud.use(Launcher.built());
+        client.awaitSuccesses(STEADY_SUCCESSES);
+        System.out.println(Instant.now() + " replaced " + node);
     }
 
     /** Whatever their versions, one node has the other's present card and reaches its informant. */
