@@ -11,9 +11,12 @@ final class NodeLog {
 
     private NodeLog() {}
 
-    /** Logs what has killed a thread, which the JVM would only print. A virtual thread has one task, so it gets no warning. */
+    /** Logs what has killed a thread, and prints it as the JVM does. A virtual thread has one task, and gets no warning. */
     static Thread.UncaughtExceptionHandler threadDeaths(Supplier<Optional<NodeWarnings>> warnings) {
         return (thread, failure) -> {
+            // The log may have ended, or the process may end before it is written.
+            System.err.print("Exception in thread \"" + thread.getName() + "\" ");
+            failure.printStackTrace(System.err);
             LoggerFactory.getLogger(NodeLog.class).error("the thread {} has died", thread.getName(), failure);
             warnings.get().filter(any -> !thread.isVirtual()).ifPresent(shown -> shown.raise("thread", "the thread "
                     + thread.getName() + " has died, and the node's log has the cause; restart the node if its work is missing"));
