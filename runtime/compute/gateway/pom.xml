@@ -13,6 +13,7 @@
 
   <dependencies>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-kernel</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-security</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-spec</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-service</artifactId></dependency>
@@ -22,6 +23,7 @@
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-aarch_64</classifier><scope>runtime</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster-typed_${scala.binary.version}</artifactId></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
