@@ -161,6 +161,13 @@ class ImageConfTest {
     }
 
     @Test
+    void anEmptyReferenceIsRefusedAlsoIfTheLockHasIt() {
+        ImageLock lock = new ImageLock(Map.of("", LOCK.images().values().iterator().next()));
+        String text = lock.addedTo("roles.a { kind = worker, image = \"\", command = [run] }\n");
+        assertRefused("image: must not be empty", () -> new PackageDescription(text, Optional.empty(), false).manifest());
+    }
+
+    @Test
     void earlierVersionsGetNeitherALockNorADependency() {
         assertTrue(hasImageKeys(LOCK.addedTo("roles.a.kind = web")));
         assertTrue(hasImageKeys("roles.a.depends-on = []"));

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads the keys of a role in {@code service.conf} that become its {@link ImageOptions}. */
-public final class ImageConf {
+final class ImageConf {
 
     static final String HEALTH_CHECK = "health-check";
     static final String ALIASES = "aliases";
@@ -42,7 +42,8 @@ public final class ImageConf {
             throw role.wrong(key, "'" + reference + "' was not resolved to a digest; put the service.conf into a folder, and"
                     + " deploy that with 'lazuli deploy' of this version");
         }
-        return reference;
+        // This refuses an empty one, which would count as no image.
+        return role.string(key);
     }
 
     /** A key of images tells better what is missing than the lack of a class does, so those are checked first. */
