@@ -2,12 +2,18 @@ package io.lazuli.fabric.durable;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.spec.conf.RoleKey;
 import io.lazuli.spec.role.GatewayPolicy;
 import io.lazuli.spec.role.HttpProtocol;
 import io.lazuli.spec.role.RequestLimits;
+import io.lazuli.spec.role.RoleOptions;
 import io.lazuli.spec.role.WebOptions;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +23,15 @@ class GatewayFormatTest {
     @Test
     void aRoleThatAnOlderNodeSendsHasTheDefaults() {
         assertEquals(WebOptions.NONE, new WebOptions(0, 0, "", false, false, "", false, "", "", null, null, null));
+    }
+
+    @Test
+    void theErrorForAnUnknownStoredProtocolNamesIt() {
+        ArrayNode stored = RoleFormat.write(
+                List.of(RoleKey.DEFAULTS.withOptions(RoleOptions.NONE.with("web.protocol", HttpProtocol.GRPC))));
+        ((ObjectNode) stored.at("/0/options/gateway")).put("protocol", "HTTP9");
+        String message = assertThrows(IllegalArgumentException.class, () -> RoleFormat.read(stored)).getMessage();
+        assertTrue(message.contains("HttpProtocol.HTTP9"), message);
     }
 
     @Test

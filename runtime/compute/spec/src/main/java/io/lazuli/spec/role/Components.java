@@ -63,9 +63,9 @@ public final class Components {
         }
     }
 
+    @SuppressWarnings("unchecked") // The type is an enum.
     private static Object constantOr(Object value, Class<?> type) {
-        return !type.isEnum() ? value : Stream.<Object>of(type.getEnumConstants())
-                .filter(constant -> ((Enum<?>) constant).name().equals(value)).findAny().orElse(value);
+        return type.isEnum() && value instanceof String name ? Enum.valueOf(type.asSubclass(Enum.class), name) : value;
     }
 
     private static Object valueOf(Object record, Method accessor) {
