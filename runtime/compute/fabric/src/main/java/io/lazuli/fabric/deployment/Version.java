@@ -94,13 +94,13 @@ public record Version(
     List<DesiredCopy> copies(String deployment) {
         List<DesiredCopy> copies = new ArrayList<>();
         for (RoleSpec role : roles) {
-            RoleOptions options =
-                    role.options().withRoutes(role.options().routes().stream().limit(Route.MAX_PER_INSTANCE).toList());
+            RoleOptions options = role.options().withoutGatewayPolicy()
+                    .withRoutes(role.options().routes().stream().limit(Route.MAX_PER_INSTANCE).toList());
             for (int index = 0; role.kind() != RoleKind.JOB && index < role.instances(); index++) {
                 InstanceSpec spec = new InstanceSpec(
                         new InstanceKey(deployment, role.name(), index), generation(role.name(), index), packageDigest,
                         role.kind(), role.roleClass(), role.isolation(), role.settings(), role.stopTimeoutMillis(),
-                        role.memoryMib(), options.withoutGatewayPolicy(), roleGeneration(role.name()))
+                        role.memoryMib(), options, roleGeneration(role.name()))
                         .withSecrets(role.secrets())
                         .withVolumeVersion(role.ownVolumes().isEmpty() ? VolumeVersion.NONE
                                 : new VolumeVersion(number, 0, false));
