@@ -126,8 +126,8 @@ final class DurableFormat {
     static DurableRecord fromJson(String manifest, ObjectNode json) {
         return switch (manifest) {
             case "deployed/1" -> new Deployed(
-                    text(json, "requestId"), text(json, "packageDigest"), RoleFormat.read(field(json, "roles")), number(json, "atMillis"),
-                    UpdateFormat.overrides(json));
+                    text(json, "requestId"), text(json, "packageDigest"), RoleFormat.read(field(json, "roles")),
+                    number(json, "atMillis"), UpdateFormat.overrides(json));
             case "restored/1" -> RestoreFormat.restored(json);
             case "stopped-changed/1" ->
                     new DeploymentEvent.StoppedChanged(field(json, "stopped").asBoolean(), number(json, "atMillis"));

@@ -24,10 +24,9 @@ public final class GatewayConf {
     public static final long MIN_TIMEOUT_MILLIS = 100;
     public static final long MAX_TIMEOUT_MILLIS = 86_400_000;
     public static final long MAX_BODY_BYTES = 1L << 50;
+    static final int MAX_RATE_REQUESTS = 1_000_000;
 
     private static final String RATE_LIMIT = "rate-limit";
-
-    static final int MAX_RATE_REQUESTS = 1_000_000;
     private static final int MAX_SERVICE_CHARS = 256;
     /** It also takes nginx's form, {@code 10r/s}. */
     private static final Pattern RATE = Pattern.compile("([1-9]\\d{0,6}) ?r?/ ?(s|sec|second|m|min|minute|h|hour)");

@@ -31,15 +31,11 @@ final class JobConf {
                 .map(role -> role.withOptions(role.options().withBeforeUpdate(listed.indexOf(role.name()) + 1))).toList();
     }
 
-    static String schedule(SettingsReader role, String key) {
+    static String schedule(RoleDraft role, String key) {
         String zone = role.has("time-zone") ? timeZone(role, "time-zone") : JobOptions.DEFAULT.timeZone();
         String expression = role.string(key).strip().replaceAll("\\s+", " ");
-        try {
-            CronSchedule.parse(expression, ZoneId.of(zone));
-            return expression;
-        } catch (IllegalArgumentException e) {
-            throw role.wrong(key, e.getMessage());
-        }
+        role.parsed(key, () -> CronSchedule.parse(expression, ZoneId.of(zone)));
+        return expression;
     }
 
     static String timeZone(SettingsReader role, String key) {

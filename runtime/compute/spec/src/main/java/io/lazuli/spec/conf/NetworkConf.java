@@ -34,7 +34,7 @@ public final class NetworkConf {
 
     static final String PORT = "port";
     /** It begins with a letter, so that a command can take a name or a number. */
-    static final Pattern PORT_NAME = Pattern.compile("[a-z]([a-z0-9-]{0,30}[a-z0-9])?");
+    private static final Pattern PORT_NAME = Pattern.compile("[a-z]([a-z0-9-]{0,30}[a-z0-9])?");
     /** A key that is set by hand. */
     static final Pattern OF_PORT =
             Pattern.compile("(?<entry>(ports|publish)\\." + PORT_NAME + ")(?<inner>\\.(?!port$)[a-z][a-z-]*)?");

@@ -29,12 +29,8 @@ final class QueueConf {
         }
     }
 
-    static String blobs(SettingsReader role, String key) {
-        try {
-            WatchedBlobs.parse(role.string(key));
-            return role.string(key);
-        } catch (IllegalArgumentException e) {
-            throw role.wrong(key, e.getMessage());
-        }
+    static String blobs(RoleDraft role, String key) {
+        role.parsed(key, () -> WatchedBlobs.parse(role.string(key)));
+        return role.string(key);
     }
 }

@@ -23,6 +23,7 @@ final class RoleConf {
 
     static List<String> command(RoleDraft role, String key) {
         if (role.options().hasImage() || role.has(WebConf.WAR)) {
+            // The row of the WAR refuses a command beside it.
             return role.options().hasImage() ? ImageConf.words(role, key) : defaultCommand(role);
         }
         if (role.has("class")) {
@@ -95,15 +96,11 @@ final class RoleConf {
         }
     }
 
-    static List<Route> routes(SettingsReader role, String key) {
+    static List<Route> routes(RoleDraft role, String key) {
         List<String> routes = role.strings(key);
         if (routes.size() > Route.MAX_PER_ROLE) {
             throw role.wrong(key, "can have at most " + Route.MAX_PER_ROLE + " entries, not " + routes.size());
         }
-        try {
-            return routes.stream().map(Route::parse).distinct().toList();
-        } catch (IllegalArgumentException e) {
-            throw role.wrong(key, e.getMessage());
-        }
+        return role.parsed(key, () -> routes.stream().map(Route::parse).distinct().toList());
     }
 }

@@ -10,6 +10,7 @@ import io.lazuli.spec.role.RoleSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** A role while it is parsed: its keys in the {@code service.conf}, and the values of the rows that were read so far. */
 final class RoleDraft extends SettingsReader {
@@ -61,6 +62,15 @@ final class RoleDraft extends SettingsReader {
     Optional<ImageLock.Entry> image() {
         return Optional.of(options().image().reference()).filter(reference -> !reference.isEmpty())
                 .map(context.lock().images()::get);
+    }
+
+    /** Reports an {@link IllegalArgumentException} of the parser as a wrong value of the key. */
+    <T> T parsed(String key, Supplier<T> parser) {
+        try {
+            return parser.get();
+        } catch (IllegalArgumentException e) {
+            throw wrong(key, e.getMessage());
+        }
     }
 
     /** @param rows the name of the entry's rows in the table, such as {@code volumes.NAME} */

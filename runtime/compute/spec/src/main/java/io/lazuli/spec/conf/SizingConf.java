@@ -61,24 +61,17 @@ final class SizingConf {
         }
     }
 
-    static String queue(SettingsReader role, String key) {
-        try {
+    static String queue(RoleDraft role, String key) {
+        return role.parsed(key, () -> {
             QueueOptions.checkName(role.string(key), "");
             return role.string(key);
-        } catch (IllegalArgumentException e) {
-            throw role.wrong(key, e.getMessage());
-        }
+        });
     }
 
     static String timetable(RoleDraft role, String key) {
         int max = role.spec().scaleRule().max();
         String text = String.join(";", role.stringOrStrings(key));
-        List<ScaleSchedule.Entry> entries;
-        try {
-            entries = ScaleSchedule.parse(text).entries();
-        } catch (IllegalArgumentException e) {
-            throw role.wrong(key, e.getMessage());
-        }
+        List<ScaleSchedule.Entry> entries = role.parsed(key, () -> ScaleSchedule.parse(text)).entries();
         if (entries.isEmpty()) {
             throw role.wrong(key, "needs an entry such as \"Mon-Fri 08:00-18:00 = 5\"");
         }

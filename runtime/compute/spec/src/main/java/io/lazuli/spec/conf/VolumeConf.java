@@ -27,7 +27,7 @@ public final class VolumeConf {
     public static final String VOLUMES_OF = "volumes-of";
     static final String UPDATE = "update";
     public static final String PATH = "path";
-    public static final String SIZE = "size";
+    private static final String SIZE = "size";
     /** A key that is set by hand. Without an inner key its value is on or off. */
     public static final Pattern OF_VOLUME = Pattern.compile(
             "(?<entry>volumes\\.(?<name>" + ServiceConf.NAME_REGEX + "))(\\.(?<inner>path|size))?");

@@ -26,14 +26,10 @@ final class WebConf {
         return path(role, key);
     }
 
-    static String healthStatuses(SettingsReader role, String key) {
+    static String healthStatuses(RoleDraft role, String key) {
         // A list that is set by hand comes as one text.
         String text = String.join(",", role.stringOrStrings(key)).replaceAll("^\\[|\"|]$", "");
-        try {
-            return HealthStatuses.parse(text).toString();
-        } catch (IllegalArgumentException e) {
-            throw role.wrong(key, e.getMessage());
-        }
+        return role.parsed(key, () -> HealthStatuses.parse(text)).toString();
     }
 
     /** Without slashes at its ends. */

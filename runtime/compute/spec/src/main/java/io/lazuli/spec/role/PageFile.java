@@ -10,8 +10,6 @@ import io.lazuli.packing.PageKeys;
  */
 public record PageFile(String packageDigest, String folder, String path) {
 
-    public static final PageFile NONE = of("");
-
     /** Where the package of a compose file has what its services mount. */
     private static final String COMPOSE_FOLDER = "files";
 
