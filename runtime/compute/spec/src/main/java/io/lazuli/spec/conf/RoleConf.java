@@ -75,9 +75,9 @@ final class RoleConf {
     }
 
     static int instances(RoleDraft role, String key) throws InvalidPackageException {
-        int instances = role.intIn(key, Integer.MIN_VALUE, Integer.MAX_VALUE);
+        long instances = role.longIn(key, Integer.MIN_VALUE, Integer.MAX_VALUE);
         PackageManifest.checkInstances(role.spec().name(), instances);
-        return instances;
+        return (int) instances;
     }
 
     /** In ASCII, fit for a request line. */

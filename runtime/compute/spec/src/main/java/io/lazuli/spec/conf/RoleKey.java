@@ -222,7 +222,7 @@ public final class RoleKey<T> {
     }
 
     Stream<RoleFeature> featuresOfValue(RoleSpec role) {
-        return valueFeatures.keySet().stream().filter(needed -> valueFeatures.get(needed).test(valueOf(role)));
+        return valueFeatures().stream().filter(needed -> valueFeatures.get(needed).test(valueOf(role)));
     }
 
     /** With dots within a block. {@code NAME} stands for that of an entry. */
@@ -253,6 +253,10 @@ public final class RoleKey<T> {
 
     RoleFeature feature() {
         return feature;
+    }
+
+    Set<RoleFeature> valueFeatures() {
+        return valueFeatures.keySet();
     }
 
     List<KeyScope> scopes() {

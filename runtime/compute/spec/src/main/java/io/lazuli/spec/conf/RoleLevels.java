@@ -1,12 +1,11 @@
 package io.lazuli.spec.conf;
 
 import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigValue;
 import io.lazuli.packing.ServiceConfText;
 import io.lazuli.spec.role.RoleSpec;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells by the table which features, and so which format levels, a package or a version needs. Pure. */
@@ -32,10 +31,16 @@ public final class RoleLevels {
     /** Every key that the text names counts, whatever its value. The text must be one from which a manifest was made. */
     public static List<RoleFeature> ofText(String serviceConf) {
         ConfigObject root = ServiceConfText.parse(serviceConf, ServiceConf.PATH);
-        Set<String> inRoles = root.toConfig().getObject("roles").values().stream()
-                .flatMap(role -> ((ConfigObject) role).keySet().stream()).collect(Collectors.toSet());
-        return RoleKeyTable.ROWS.stream().filter(key -> (key.isAtTop() ? root.keySet() : inRoles).contains(key.name()))
+        Stream<RoleKey<?>> atTop = RoleKeyTable.ROWS.stream().filter(key -> key.isAtTop() && root.containsKey(key.name()));
+        return Stream.concat(atTop, root.toConfig().getObject("roles").values().stream().flatMap(role -> keysIn(role, "")))
                 .map(RoleKey::feature).distinct().toList();
+    }
+
+    /** The rows of a block's keys, also of those in inner blocks. */
+    private static Stream<RoleKey<?>> keysIn(ConfigValue block, String prefix) {
+        return !(block instanceof ConfigObject keys) ? Stream.empty() : keys.keySet().stream()
+                .flatMap(name -> RoleKeyTable.matching(prefix + name).stream()
+                        .flatMap(key -> Stream.concat(Stream.of(key), keysIn(keys.get(name), prefix + name + "."))));
     }
 
     /** The features that depend on a value, and not on its key. */

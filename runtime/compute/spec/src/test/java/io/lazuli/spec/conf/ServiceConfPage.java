@@ -3,7 +3,6 @@ package io.lazuli.spec.conf;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.config.Quantity;
 import io.lazuli.spec.role.Components;
-import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -192,19 +191,8 @@ final class ServiceConfPage {
         if (key.feature().level() > FormatLevel.FIRST) {
             notes.add("level " + key.feature().level());
         }
-        featuresOfValues(key).forEach(feature -> notes.add("level " + feature.level() + " for " + valuesThatNeed(feature, key)));
+        key.valueFeatures().forEach(feature -> notes.add("level " + feature.level() + " for " + valuesThatNeed(feature, key)));
         return notes;
-    }
-
-    /** The product only asks which of them a given value needs. */
-    private static List<RoleFeature> featuresOfValues(RoleKey<?> key) {
-        try {
-            Field features = RoleKey.class.getDeclaredField("valueFeatures");
-            features.setAccessible(true);
-            return ((Map<?, ?>) features.get(key)).keySet().stream().map(RoleFeature.class::cast).toList();
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     /** The constants of an enum that need it, or else the subject of its refusal. */
