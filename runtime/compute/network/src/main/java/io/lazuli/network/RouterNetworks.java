@@ -48,11 +48,11 @@ final class RouterNetworks implements SandboxNetworks {
     private final ImageRelay relay;
     private final ReachReader reader;
     private final RouterSupervisor supervisor;
-    private final ActorRef<RouterSupervisor.Command> supervisorActor;
+    private final ActorRef<RouterSupervisor.Require> supervisorActor;
     private volatile String problem = "";
     private volatile long retryDueNanos;
     private volatile Runnable listener = () -> { };
-    /** Guarded by this object. Callers share it, so the supervisor has at most one request. */
+    /** Guarded by this object. Callers share it, so they add at most one request to the supervisor's mailbox. */
     private CompletableFuture<String> trial = CompletableFuture.completedFuture("");
 
     RouterNetworks(ServiceContext node, Surroundings surroundings, NodeEndpoints endpoints, ImageRelay relay) {
@@ -103,9 +103,7 @@ final class RouterNetworks implements SandboxNetworks {
     private String findProblem() {
         try {
             endpoints.requireSafe(surroundings);
-            CompletableFuture<CompletableFuture<SandboxRouter>> start = new CompletableFuture<>();
-            supervisorActor.tell(new RouterSupervisor.Require(start));
-            start.thenCompose(router -> router).orTimeout(START_TIMEOUT_MINUTES, TimeUnit.MINUTES).join();
+            RouterSupervisor.require(supervisorActor).orTimeout(START_TIMEOUT_MINUTES, TimeUnit.MINUTES).join();
             requireRouter().keepUplink();
             return note("");
         } catch (IOException | RuntimeException e) {

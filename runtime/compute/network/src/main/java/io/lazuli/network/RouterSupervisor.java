@@ -21,12 +21,7 @@ final class RouterSupervisor implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RouterSupervisor.class);
 
-    sealed interface Command {}
-
-    /** Its reply gets the result of the router's start. A start that has failed is repeated by the next request. */
-    record Require(CompletableFuture<CompletableFuture<SandboxRouter>> reply) implements Command {}
-
-    private enum Ended implements Command { PROCESS }
+    record Require(CompletableFuture<CompletableFuture<SandboxRouter>> reply) {}
 
     private final Supplier<SandboxRouter> starter;
     private final Executor blocking;
@@ -38,39 +33,34 @@ final class RouterSupervisor implements AutoCloseable {
         this.blocking = blocking;
     }
 
-    Behavior<Command> behavior() {
-        return Behaviors.setup(context -> {
-            if (ended().isPresent()) {
-                var unused = start(context.getSelf()).exceptionally(failure -> {
+    /** Completes with the router, which is started unless it runs. A start that has failed is repeated by the next request. */
+    static CompletableFuture<SandboxRouter> require(ActorRef<Require> actor) {
+        Require request = new Require(new CompletableFuture<>());
+        actor.tell(request);
+        return request.reply().thenCompose(start -> start);
+    }
+
+    Behavior<Require> behavior() {
+        return Behaviors.receive((context, request) -> {
+            ActorRef<Require> self = context.getSelf();
+            Optional<SandboxRouter> ended = started().filter(router -> !router.isAlive());
+            if (ended.isPresent()) {
+                IOException failure = new IOException(ended.get().ended().toCompletableFuture().resultNow());
+                lastStart = CompletableFuture.failedFuture(failure);
+                // The request waits for the restart, and then starts the next router.
+                self.tell(request);
+                throw failure;
+            }
+            if (lastStart.isCompletedExceptionally()) {
+                lastStart = CompletableFuture.supplyAsync(starter, blocking);
+                var unused = lastStart.thenCompose(SandboxRouter::ended).thenCompose(end -> require(self).exceptionally(failure -> {
                     LOG.warn("The node's network hub does not start again: {}", Failures.cause(failure).getMessage());
                     return null;
-                });
+                }));
             }
-            return Behaviors.receiveMessage(command -> onCommand(command, context.getSelf()));
+            request.reply().complete(lastStart);
+            return Behaviors.same();
         });
-    }
-
-    private Behavior<Command> onCommand(Command command, ActorRef<Command> self) throws IOException {
-        Optional<SandboxRouter> ended = ended();
-        if (ended.isPresent()) {
-            // A request can overtake the news of the end. The next router serves it.
-            self.tell(command);
-            throw new IOException(ended.get().ended().toCompletableFuture().resultNow());
-        }
-        if (command instanceof Require require) {
-            require.reply().complete(lastStart.isCompletedExceptionally() ? start(self) : lastStart);
-        }
-        return Behaviors.same();
-    }
-
-    private CompletableFuture<SandboxRouter> start(ActorRef<Command> self) {
-        lastStart = CompletableFuture.supplyAsync(starter, blocking);
-        var unused = lastStart.thenCompose(SandboxRouter::ended).thenRun(() -> self.tell(Ended.PROCESS));
-        return lastStart;
-    }
-
-    private Optional<SandboxRouter> ended() {
-        return started().filter(router -> !router.isAlive());
     }
 
     /** The newest router, which may have ended. It is empty during a start and after one that has failed. Any thread. */

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -47,11 +46,11 @@ class RouterSupervisorTest {
     private final BlockingQueue<SandboxRouter> started = new LinkedBlockingQueue<>();
     private final RouterSupervisor supervisor = new RouterSupervisor(this::startRouter, Thread.ofPlatform().daemon()::start);
     private volatile boolean programsAreMissing;
-    private ActorRef<RouterSupervisor.Command> actor;
+    private ActorRef<RouterSupervisor.Require> actor;
 
     @BeforeEach
     void start() {
-        TestProbe<ActorRef<RouterSupervisor.Command>> spawned = kit.createTestProbe();
+        TestProbe<ActorRef<RouterSupervisor.Require>> spawned = kit.createTestProbe();
         kit.spawn(NodeGuardian.create())
                 .tell(new NodeGuardian.Spawn<>(supervisor.behavior(), "router", Props.empty(), spawned.ref()));
         actor = spawned.receiveMessage(Duration.ofMinutes(1));
@@ -103,9 +102,7 @@ class RouterSupervisorTest {
     }
 
     private SandboxRouter require() throws InterruptedException, ExecutionException {
-        CompletableFuture<CompletableFuture<SandboxRouter>> reply = new CompletableFuture<>();
-        actor.tell(new RouterSupervisor.Require(reply));
-        return reply.get().get();
+        return RouterSupervisor.require(actor).get();
     }
 
     private SandboxRouter startRouter() {
