@@ -104,7 +104,7 @@ final class KeeperRunner {
 
     private void ask(Command request, CompletableFuture<?> answer) {
         pendingRequests.incrementAndGet();
-        var unused = answer.thenRun(pendingRequests::decrementAndGet);
+        var unused = answer.whenComplete((result, failure) -> pendingRequests.decrementAndGet());
         self.tell(request);
     }
 
@@ -115,7 +115,9 @@ final class KeeperRunner {
 
     private Behavior<Command> start(TimerScheduler<Command> timers) {
         timers.startTimerWithFixedDelay(Event.TICK, Collections.min(List.of(TICK_INTERVAL, context.snapshotInterval())));
-        timers.startSingleTimer(Event.RETRY, RETRY_DELAY);
+        if (due || !backups.isEmpty()) {
+            timers.startSingleTimer(Event.RETRY, RETRY_DELAY);
+        }
         return Behaviors.receiveMessage(command -> {
             if (command == Event.TICK && !running && unconcerned && keepers.retireIfIdle(instance)) {
                 return Behaviors.stopped();
