@@ -3,6 +3,7 @@ package io.lazuli.fabric.packages;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.kernel.pacing.RetryPolicy;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.store.FencedException;
@@ -18,8 +19,7 @@ import java.util.concurrent.Executor;
 /** Calls of the storage from threads that may block. */
 final class StorageCalls {
 
-    private static final int MAX_ATTEMPTS = 4;
-    private static final Backoff BACKOFF = Backoff.linear(200, 1_000);
+    private static final RetryPolicy RETRIES = new RetryPolicy(4, Backoff.linear(200, 1_000), StorageCalls::isTransient);
 
     private StorageCalls() {}
 
@@ -39,20 +39,15 @@ final class StorageCalls {
     /** Runs idempotent work, and again after a fail-over or a conflict with another writer. */
     static <T> CompletionStage<T> retrying(Executor executor, Callable<T> work) {
         return CompletableFuture.supplyAsync(() -> {
-            for (int attempt = 0; ; attempt++) {
-                try {
-                    Thread.sleep(BACKOFF.delayMillis(attempt));
-                    return work.call();
-                } catch (Exception e) {
-                    if (attempt + 1 == MAX_ATTEMPTS || !isTransient(e)) {
-                        throw new CompletionException(Failures.cause(e));
-                    }
-                }
+            try {
+                return RETRIES.call(work::call);
+            } catch (Exception e) {
+                throw new CompletionException(Failures.cause(e));
             }
         }, executor);
     }
 
-    private static boolean isTransient(Exception failure) {
+    private static boolean isTransient(RuntimeException failure) {
         if (failure instanceof StorageException refused) {
             return refused.error() == StorageErrorCode.SERVER_BUSY || refused.error() == StorageErrorCode.OPERATION_TIMED_OUT;
         }

@@ -1,12 +1,12 @@
 package io.lazuli.image.pull;
 
+import io.lazuli.kernel.files.BulkInputStream;
 import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.net.client.FixedAddressCall;
 import io.lazuli.packing.image.Blob;
 import io.lazuli.packing.image.ImageException;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.util.Map;
 import java.util.function.LongConsumer;
@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The unverified bytes of a blob. It connects at the first read, and resumes a body that stalls or breaks off. */
-final class BlobDownload extends InputStream {
+final class BlobDownload extends BulkInputStream {
 
     private static final Logger LOG = LoggerFactory.getLogger(BlobDownload.class);
 
@@ -32,12 +32,6 @@ final class BlobDownload extends InputStream {
         this.blob = blob;
         this.retries = retries;
         this.onPosition = onPosition;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override
