@@ -4,7 +4,6 @@ import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatRange;
 import io.lazuli.kernel.MemberFacts;
-import io.lazuli.service.ServiceContext;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.volume.keeper.SnapshotEndpoint;
 import io.lazuli.volume.keeper.SnapshotEndpoint.Reply;
@@ -12,11 +11,13 @@ import io.lazuli.volume.keeper.SnapshotEndpoint.Request;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.typed.Cluster;
@@ -28,15 +29,15 @@ public final class SnapshotClient implements BackupSnapshots.Holders {
     private static final Duration MEMBERSHIP_POLL = Duration.ofSeconds(1);
 
     /** Completes the reply with {@code away} when the holder has left the cluster. */
-    private record Watch(Member holder, CompletableFuture<Reply> reply, Reply away) {}
+    public record Watch(Member holder, CompletableFuture<Reply> reply, Reply away) {}
 
     private final ActorSystem<?> system;
     private final ActorRef<Watch> watcher;
 
-    /** For the start of a service. */
-    public SnapshotClient(ServiceContext node) {
-        system = node.system();
-        watcher = node.spawn(Behaviors.withTimers(timers -> Behaviors.receiveMessage(watch -> {
+    /** @param spawner starts a supervised actor with a name */
+    public SnapshotClient(ActorSystem<?> system, BiFunction<Behavior<Watch>, String, ActorRef<Watch>> spawner) {
+        this.system = system;
+        watcher = spawner.apply(Behaviors.withTimers(timers -> Behaviors.receiveMessage(watch -> {
             if (members().noneMatch(member -> member.uniqueAddress().equals(watch.holder().uniqueAddress()))) {
                 watch.reply().complete(watch.away());
             } else if (!watch.reply().isDone()) {

@@ -66,8 +66,8 @@ public final class NodeVolumeUpkeep implements Service {
         VolumeDisposal disposal = VolumeDisposal.of(catalog, fabric, node.clock());
         node.provide(VolumeDisposal.class, disposal);
         node.provide(ProjectData.class, new Arrivals(disposal, node.blocking()));
-        BackupSnapshots snapshots = new BackupSnapshots(
-                catalog, new SnapshotClient(node), backupTimeout(node.config()), BackupSnapshots.RETRIES, node.clock());
+        BackupSnapshots snapshots = new BackupSnapshots(catalog, new SnapshotClient(node.system(), node::spawn),
+                backupTimeout(node.config()), BackupSnapshots.RETRIES, node.clock());
         node.backup(ItemKind.VOLUME, new VolumeTransfer(
                 node.require(ContainerItems.class), catalog, packs, fabric, node.formatLevel(), node.clock(), snapshots));
 
