@@ -5,9 +5,9 @@ import io.lazuli.gateway.GatewaySettings;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.kernel.files.UncheckedIo;
 import io.lazuli.net.certificate.CaDirectory;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -266,10 +266,6 @@ public final class GatewayBenchmark implements Callable<Integer> {
 
     private void cleanUp() {
         servers.close();
-        try {
-            DurableFiles.deleteTree(directory);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() -> DurableFiles.deleteTree(directory));
     }
 }

@@ -4,11 +4,10 @@ import io.lazuli.api.ApiException;
 import io.lazuli.api.Routes;
 import io.lazuli.api.certs.CertificateApi;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.files.UncheckedIo;
 import io.lazuli.net.certificate.RevokedSerials;
 import io.lazuli.net.tls.NodeTls;
 import io.lazuli.service.documents.Documents;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -47,11 +46,7 @@ public final class Revocations {
             kept = KeptRevocations.read(data);
         }
         if (!kept.containsAll(stored)) {
-            try {
-                KeptRevocations.write(data, own.revoked());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            UncheckedIo.run(() -> KeptRevocations.write(data, own.revoked()));
             kept = stored;
         }
     }

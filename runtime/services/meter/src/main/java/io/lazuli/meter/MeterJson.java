@@ -2,11 +2,10 @@ package io.lazuli.meter;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.UncheckedIOException;
+import io.lazuli.kernel.files.UncheckedIo;
 import java.math.BigDecimal;
 
 /** The JSON form of records, in documents and webhooks. Decimals are strings, so that no reader rounds them. */
@@ -21,18 +20,10 @@ public final class MeterJson {
     private MeterJson() {}
 
     public static String write(Object value) {
-        try {
-            return MAPPER.writeValueAsString(value);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.get(() -> MAPPER.writeValueAsString(value));
     }
 
     public static <T> T read(String text, Class<T> type) {
-        try {
-            return MAPPER.readValue(text, type);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.get(() -> MAPPER.readValue(text, type));
     }
 }

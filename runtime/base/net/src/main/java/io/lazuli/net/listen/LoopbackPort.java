@@ -1,5 +1,6 @@
 package io.lazuli.net.listen;
 
+import io.lazuli.kernel.files.UncheckedIo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -38,10 +39,6 @@ public final class LoopbackPort implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            reservation.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(reservation::close);
     }
 }

@@ -1,5 +1,6 @@
 package io.lazuli.cli.demo;
 
+import io.lazuli.kernel.files.UncheckedIo;
 import java.awt.Color;
 import java.awt.GradientPaint;
 import java.awt.Graphics2D;
@@ -7,8 +8,6 @@ import java.awt.RenderingHints;
 import java.awt.geom.Path2D;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.random.RandomGenerator;
 import javax.imageio.ImageIO;
 
@@ -42,11 +41,7 @@ final class Postcard {
         }
         graphics.dispose();
         ByteArrayOutputStream jpeg = new ByteArrayOutputStream();
-        try {
-            ImageIO.write(image, "jpeg", jpeg);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() -> ImageIO.write(image, "jpeg", jpeg));
         return jpeg.toByteArray();
     }
 

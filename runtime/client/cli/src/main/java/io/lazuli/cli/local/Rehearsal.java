@@ -1,6 +1,7 @@
 package io.lazuli.cli.local;
 
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.kernel.files.UncheckedIo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -47,10 +48,6 @@ final class Rehearsal {
     }
 
     private static void delete(Path directory) {
-        try {
-            DurableFiles.deleteTree(directory);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() -> DurableFiles.deleteTree(directory));
     }
 }

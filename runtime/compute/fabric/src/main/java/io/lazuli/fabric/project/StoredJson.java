@@ -1,9 +1,8 @@
 package io.lazuli.fabric.project;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.UncheckedIOException;
+import io.lazuli.kernel.files.UncheckedIo;
 
 /** Reads the text of a document. */
 final class StoredJson {
@@ -13,10 +12,6 @@ final class StoredJson {
     private StoredJson() {}
 
     static JsonNode parse(String text) {
-        try {
-            return JSON.readTree(text);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.get(() -> JSON.readTree(text));
     }
 }

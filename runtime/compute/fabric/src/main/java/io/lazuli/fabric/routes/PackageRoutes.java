@@ -12,6 +12,7 @@ import io.lazuli.fabric.api.FabricService;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.files.FileDigest;
+import io.lazuli.kernel.files.UncheckedIo;
 import io.lazuli.packing.Packed;
 import io.lazuli.packing.Packer;
 import io.lazuli.packing.PackingException;
@@ -107,11 +108,7 @@ public record PackageRoutes(PackageSource packages, FabricService fabric) {
     }
 
     private static void delete(Packed packed) {
-        try {
-            packed.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(packed::close);
     }
 
     /** A package that is found stays for the grace time, so that the client can rely on the answer. */

@@ -5,10 +5,10 @@ import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.program.RunProcesses.Task;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.files.UncheckedIo;
 import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.role.VolumeMount;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,11 +87,7 @@ public final class ProgramVolumes {
 
     /** These digests and those that new volumes still need. Blocks. */
     public Set<String> withPackagesOfTakeovers(Set<String> digests) {
-        try {
-            return Stream.concat(digests.stream(), takeovers.packages().stream()).collect(Collectors.toSet());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.get(() -> Stream.concat(digests.stream(), takeovers.packages().stream()).collect(Collectors.toSet()));
     }
 
     /** Kills the writers that have outlived both an earlier process of this node and their watcher. Blocks. */

@@ -2,6 +2,7 @@ package io.lazuli.image.store;
 
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.host.image.ImageSource;
+import io.lazuli.kernel.files.UncheckedIo;
 import io.lazuli.packing.image.Blob;
 import io.lazuli.packing.image.Digests;
 import io.lazuli.packing.image.ImageException;
@@ -43,13 +44,8 @@ record StoredImageSource(ImageBlobs blobs) implements ImageSource {
     @Override
     public void fetch(Blob layer, OutputStream target) throws IOException {
         WritableByteChannel channel = Channels.newChannel(target);
-        boolean stored = reading(layer.digest(), () -> blobs.copy(layer.digest(), part -> {
-            try {
-                channel.write(part);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }));
+        boolean stored = reading(layer.digest(),
+                () -> blobs.copy(layer.digest(), part -> UncheckedIo.run(() -> channel.write(part))));
         if (!stored) {
             throw absent(layer.digest());
         }

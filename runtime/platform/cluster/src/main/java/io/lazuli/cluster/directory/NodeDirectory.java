@@ -8,6 +8,7 @@ import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.MembersFile;
 import io.lazuli.kernel.files.MirroredFile;
+import io.lazuli.kernel.files.UncheckedIo;
 import io.lazuli.kernel.files.VoterName;
 import io.lazuli.service.NodeStartException;
 import java.io.IOException;
@@ -218,12 +219,8 @@ public final class NodeDirectory implements AutoCloseable {
     }
 
     public void remember(Collection<HostPort> members) {
-        try {
-            DurableFiles.replace(root.resolve("members"),
-                    String.join("\n", new TreeSet<>(members).stream().map(HostPort::toString).toList()) + "\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() -> DurableFiles.replace(root.resolve("members"),
+                String.join("\n", new TreeSet<>(members).stream().map(HostPort::toString).toList()) + "\n"));
     }
 
     /** Empty if nothing was remembered, or if it cannot be read: then the node knows no more than a new one. */
@@ -251,20 +248,12 @@ public final class NodeDirectory implements AutoCloseable {
     }
 
     public void remember(TimeMemory time) {
-        try {
-            DurableFiles.replace(root.resolve("clock"), withChecksum(time.text()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() -> DurableFiles.replace(root.resolve("clock"), withChecksum(time.text())));
     }
 
     @Override
     public void close() {
-        try {
-            lockFile.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(lockFile::close);
     }
 
     private static boolean lock(FileChannel file) throws IOException {

@@ -5,10 +5,10 @@ import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.FormatWatch;
 import io.lazuli.kernel.files.FormatLevelFile;
 import io.lazuli.kernel.files.MirroredFile;
+import io.lazuli.kernel.files.UncheckedIo;
 import io.lazuli.net.tls.TlsSettings;
 import io.lazuli.service.NodeStartException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -66,13 +66,7 @@ public final class NodeFormats {
     public static Behavior<FormatWatch.Reached> watch(Path directory, ActorSystem<?> system) {
         return FormatWatch.create(
                 FormatLevels.of(system),
-                level -> {
-                    try {
-                        write(directory, level);
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                },
+                level -> UncheckedIo.run(() -> write(directory, level)),
                 sentence -> CoordinatedShutdown.get(system).runAll(new Refused(sentence)));
     }
 

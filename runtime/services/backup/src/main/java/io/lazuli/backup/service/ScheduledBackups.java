@@ -1,14 +1,13 @@
 package io.lazuli.backup.service;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.lazuli.api.backup.TransferJson;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.CronSchedule;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.kernel.files.UncheckedIo;
 import io.lazuli.service.documents.Documents;
-import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -79,10 +78,6 @@ record ScheduledBackups(String id, CronSchedule schedule, Documents documents, F
     }
 
     private static ScheduleState parse(String json) {
-        try {
-            return TransferJson.MAPPER.readValue(json, ScheduleState.class);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.get(() -> TransferJson.MAPPER.readValue(json, ScheduleState.class));
     }
 }

@@ -1,8 +1,7 @@
 package io.lazuli.database.model;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.lazuli.kernel.files.UncheckedIo;
 
 /** The stored form of this module's records. The names of their components are part of it. */
 public final class StoredJson {
@@ -12,19 +11,11 @@ public final class StoredJson {
     private StoredJson() {}
 
     public static String write(Object value) {
-        try {
-            return MAPPER.writeValueAsString(value);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.get(() -> MAPPER.writeValueAsString(value));
     }
 
     /** It refuses a field that it does not know. */
     public static <T> T read(String text, Class<T> type) {
-        try {
-            return MAPPER.readValue(text, type);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.get(() -> MAPPER.readValue(text, type));
     }
 }

@@ -4,6 +4,7 @@ import io.lazuli.api.ApiJson;
 import io.lazuli.api.Download;
 import io.lazuli.api.database.QueryApi.Column;
 import io.lazuli.api.database.QueryApi.Format;
+import io.lazuli.kernel.files.UncheckedIo;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -58,11 +59,7 @@ final class ResultFile implements RowSink, Closeable {
 
     @Override
     public void add(List<String> row) {
-        try {
-            sheet.add(row);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        UncheckedIo.run(() -> sheet.add(row));
     }
 
     /** @param cutOff empty if the result is complete */

@@ -26,8 +26,8 @@ import io.lazuli.identity.directory.FencedRows;
 import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.identity.directory.Passkey;
 import io.lazuli.identity.token.PasskeyOrigin;
+import io.lazuli.kernel.files.UncheckedIo;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -56,20 +56,12 @@ public record WebAuthn(PasskeyOrigin origin, String cloudName, Function<String, 
     public record Assertion(String userId, String credentialId, long signatureCount) {}
 
     public String creationOptions(String challenge, User user) {
-        try {
-            return creation(challenge, user).toCredentialsCreateJson();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.get(() -> creation(challenge, user).toCredentialsCreateJson());
     }
 
     /** @param userId empty to let the person choose among all passkeys of the origin */
     public String requestOptions(String challenge, Optional<String> userId) {
-        try {
-            return request(challenge, userId).toCredentialsGetJson();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.get(() -> request(challenge, userId).toCredentialsGetJson());
     }
 
     /** Empty if the answer is wrong. */

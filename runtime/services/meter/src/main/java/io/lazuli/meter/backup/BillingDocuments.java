@@ -1,6 +1,5 @@
 package io.lazuli.meter.backup;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -8,13 +7,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.files.UncheckedIo;
 import io.lazuli.meter.MeterJson;
 import io.lazuli.meter.bill.Scope;
 import io.lazuli.meter.price.PriceSheet;
 import io.lazuli.meter.price.PriceVersions;
 import io.lazuli.service.documents.StoredDocuments;
 import io.lazuli.storage.store.RowStore;
-import java.io.UncheckedIOException;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
@@ -154,10 +153,6 @@ record BillingDocuments(StoredDocuments documents) {
     }
 
     private static JsonNode parse(String text) {
-        try {
-            return JSON.readTree(text);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.get(() -> JSON.readTree(text));
     }
 }

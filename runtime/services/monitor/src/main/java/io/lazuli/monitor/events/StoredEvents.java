@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lazuli.api.ApiException;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.files.UncheckedIo;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.Claim;
@@ -17,8 +18,6 @@ import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.store.RowStore;
 import io.lazuli.storage.store.StoreLimits;
 import io.lazuli.storage.store.StoreUnavailableException;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -157,18 +156,10 @@ public final class StoredEvents implements EventLog {
     }
 
     private static byte[] encode(Object value) {
-        try {
-            return Json.MAPPER.writeValueAsBytes(value);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.get(() -> Json.MAPPER.writeValueAsBytes(value));
     }
 
     private static <T> T decode(byte[] bytes, Class<T> type) {
-        try {
-            return Json.MAPPER.readValue(bytes, type);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return UncheckedIo.get(() -> Json.MAPPER.readValue(bytes, type));
     }
 }
