@@ -135,11 +135,6 @@ public final class RouteTable implements Routes {
         return List.copyOf(routes);
     }
 
-    public List<Endpoint<?, ?>> endpoints() {
-        return Stream.<Endpoint<?, ?>>concat(
-                routes.stream().map(Route::endpoint), webSockets.stream().map(WebSocketRoute::endpoint)).toList();
-    }
-
     public List<WebSocketRoute<?>> webSockets() {
         return List.copyOf(webSockets);
     }

@@ -1,6 +1,5 @@
 package io.lazuli.kernel.files;
 
-import com.typesafe.config.Config;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,17 +20,10 @@ public final class AdminTokenFile {
 
     /** Root reads this file and the node writes it. So a link to any other file must not pass for a token. */
     private static final String PREFIX = "lazuli.admin.token=";
-    private static final String DIRECTORY = "lazuli.tls.directory";
     private static final int MAX_BYTES = 1 << 14;
     private static final int TOKEN_BYTES = 32;
 
     private AdminTokenFile() {}
-
-    /** Empty if the node has no directory of certificates. {@code home} is the directory of the configuration's own file. */
-    public static Optional<Path> locate(Config config, Path home) {
-        return Optional.of(config.hasPath(DIRECTORY) ? config.getString(DIRECTORY) : "").filter(text -> !text.isBlank())
-                .map(directory -> home.resolve(directory).resolve(NAME));
-    }
 
     /** @param random cryptographically strong */
     public static String generate(RandomGenerator random) {

@@ -113,11 +113,6 @@ public record ImageLock(Map<String, Entry> images) {
         return ServiceConfText.with(serviceConf, KEY, block(images, Entry::text));
     }
 
-    /** The digests of all manifests that it names. */
-    public Set<String> manifests() {
-        return images.values().stream().flatMap(image -> image.manifests().values().stream()).collect(Collectors.toSet());
-    }
-
     /**
      * The name of the volume for a {@code VOLUME}, such as {@code var-lib-mysql}. It depends only on the path, so every version
      * of an image finds its data. A name that does not spell the whole path ends with a checksum of it.

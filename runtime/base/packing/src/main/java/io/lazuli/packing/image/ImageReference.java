@@ -88,11 +88,6 @@ public record ImageReference(String registry, String repository, String tag, Str
                 ImageException.quote(text) + " names no image: " + reason + "; write [HOST[:PORT]/]NAME[:TAG][@DIGEST]");
     }
 
-    /** The last part of the repository, such as {@code nginx}. */
-    public String shortName() {
-        return repository.substring(repository.lastIndexOf('/') + 1);
-    }
-
     public ImageReference withDigest(String other) {
         return new ImageReference(registry, repository, tag, other);
     }

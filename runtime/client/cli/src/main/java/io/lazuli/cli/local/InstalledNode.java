@@ -88,11 +88,7 @@ public record InstalledNode(Path directory, Map<String, String> shell) {
         return this;
     }
 
-    /** A client of the node's management API, and of those of the other nodes. It presents the admin token. */
-    public AdminClient admin() {
-        return admin(token());
-    }
-
+    /** A client of the node's management API, and of those of the other nodes. */
     public AdminClient admin(Optional<String> token) {
         List<String> endpoints = endpoints();
         if (endpoints.isEmpty()) {

@@ -35,12 +35,6 @@ final class Evacuation {
 
     private Evacuation() {}
 
-    static Plan plan(
-            List<InstanceSpec> desired, Map<InstanceKey, NodeId> placement, List<ComputeNode> nodes,
-            Map<NodeId, NodeReport> reports) {
-        return plan(desired, placement, nodes, reports, CapacityLedger.unlimited(), Map.of(), Set.of());
-    }
-
     /** @param ledger has what the instances with destinations need there; it is not changed */
     static Plan plan(
             List<InstanceSpec> desired, Map<InstanceKey, NodeId> placement, List<ComputeNode> nodes,

@@ -101,11 +101,6 @@ public final class Engines {
         return new PostgresServer(databaseName, files, programs, links, new Postmaster(config, files, programs, links, onExit));
     }
 
-    /** As {@link Server#hasData}. It needs no engine, and changes nothing. */
-    public static boolean hasData(Path copyDirectory) {
-        return CopyFiles.hasData(copyDirectory);
-    }
-
     /** It blocks. */
     public Optional<Path> program(int majorVersion, String name) {
         return installations.program(majorVersion, name);

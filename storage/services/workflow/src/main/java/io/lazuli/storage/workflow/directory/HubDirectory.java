@@ -102,11 +102,6 @@ public final class HubDirectory {
         }));
     }
 
-    /** Gives the name to this entry, and deletes the hub that had it. The call may be repeated. */
-    public CompletionStage<Void> replace(String account, HubEntry entry) {
-        return editAndClear(account, edit -> edit.put(HubLifecycle.LIVE, entry));
-    }
-
     /** Begins a restore, and discards an earlier one of that name. */
     public CompletionStage<Void> stage(String account, HubEntry entry) {
         return editAndClear(account, edit -> edit.put(HubLifecycle.STAGED, entry));
