@@ -1,5 +1,6 @@
 package io.lazuli.packing;
 
+import io.lazuli.kernel.files.DurableFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
@@ -137,10 +137,8 @@ public final class TarStream extends InputStream {
     }
 
     private void addChildren(Path directory, String prefix) throws IOException {
-        try (Stream<Path> children = Files.list(directory)) {
-            children.sorted(Comparator.reverseOrder())
-                    .forEach(child -> waiting.push(new Source(child, prefix + RawNames.of(child.getFileName()))));
-        }
+        DurableFiles.list(directory).stream().sorted(Comparator.reverseOrder())
+                .forEach(child -> waiting.push(new Source(child, prefix + RawNames.of(child.getFileName()))));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.lazuli.host;
 
 import io.lazuli.host.ids.IdSpace;
 import io.lazuli.host.ids.OwnedFiles;
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.spec.instance.InstanceKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,7 +19,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,7 +84,7 @@ public final class WorkDirectories {
 
     private List<Path> takeWaste() {
         try {
-            return Files.isDirectory(root) ? entries(root).stream().filter(WorkDirectories::takeIfWaste).toList() : List.of();
+            return DurableFiles.listIfPresent(root).stream().filter(WorkDirectories::takeIfWaste).toList();
         } catch (IOException e) {
             LOGGER.warn("Cannot list the working directories: {}", e.toString());
             return List.of();
@@ -157,11 +157,5 @@ public final class WorkDirectories {
             LOGGER.debug("{} keeps its mode", path, e);
         }
         return true;
-    }
-
-    private static List<Path> entries(Path directory) throws IOException {
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.toList();
-        }
     }
 }

@@ -37,7 +37,7 @@ final class SpaceSurvey {
         for (Path node : nodes) {
             VolumeRecovery.bytesOfImages(node).forEach((id, bytes) -> largest.merge(id, bytes, Math::max));
             for (Path copies : List.of(node.resolve(CopyRecord.DIRECTORY), node.resolve(VolumeRecovery.DIRECTORY))) {
-                for (Path copy : Files.isDirectory(copies) ? DurableFiles.list(copies) : List.<Path>of()) {
+                for (Path copy : DurableFiles.listIfPresent(copies)) {
                     largest.merge(copy.getFileName().toString(), treeBytes(copy), Math::max);
                 }
             }

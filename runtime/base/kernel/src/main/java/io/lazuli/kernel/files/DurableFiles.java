@@ -86,6 +86,11 @@ public final class DurableFiles {
         }
     }
 
+    /** As {@link #list}, but empty if there is no such directory. */
+    public static List<Path> listIfPresent(Path directory) throws IOException {
+        return Files.isDirectory(directory) ? list(directory) : List.of();
+    }
+
     /** Deletes a file, or a directory with all in it, if it exists. It follows no link, and is neither atomic nor synced. */
     public static void deleteTree(Path root) throws IOException {
         if (!Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {

@@ -111,7 +111,7 @@ public record CaDirectory(Path root) {
     public Set<String> serialsOf(NodeId node) throws IOException {
         Path issued = root.resolve("issued");
         Pattern name = Pattern.compile(Pattern.quote(node.value()) + "\\.([0-9a-f]+)\\.pem");
-        return (Files.isDirectory(issued) ? DurableFiles.list(issued) : List.<Path>of()).stream()
+        return DurableFiles.listIfPresent(issued).stream()
                 .map(file -> name.matcher(file.getFileName().toString())).filter(Matcher::matches).map(found -> found.group(1))
                 .collect(Collectors.toSet());
     }
@@ -154,8 +154,7 @@ public record CaDirectory(Path root) {
 
     private List<Path> nodeDirectories() throws IOException {
         Path nodes = root.resolve("nodes");
-        return !Files.isDirectory(nodes) ? List.of()
-                : DurableFiles.list(nodes).stream().filter(directory -> Files.exists(directory.resolve(NODE))).toList();
+        return DurableFiles.listIfPresent(nodes).stream().filter(directory -> Files.exists(directory.resolve(NODE))).toList();
     }
 
     private void shareWithAll() throws IOException {

@@ -1,5 +1,6 @@
 package io.lazuli.cli.project;
 
+import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileSystem;
@@ -12,7 +13,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The files of a new project: the resources in {@code templates/common}, and over them those in the folder of the kind.
@@ -56,10 +56,8 @@ final class Templates {
 
     private void read(Path templates, ProjectKind kind) throws IOException {
         for (String folder : List.of("common", kind.toString())) {
-            try (Stream<Path> files = Files.list(templates.resolve(folder))) {
-                for (Path file : files.toList()) {
-                    texts.put(file.getFileName().toString(), Files.readString(file));
-                }
+            for (Path file : DurableFiles.list(templates.resolve(folder))) {
+                texts.put(file.getFileName().toString(), Files.readString(file));
             }
         }
     }

@@ -37,7 +37,7 @@ record Folders(Path directory) {
 
     List<Folder> all() {
         try {
-            return !Files.isDirectory(directory) ? List.of() : DurableFiles.list(directory).stream()
+            return DurableFiles.listIfPresent(directory).stream()
                     .filter(file -> file.toString().endsWith(RECORD)).map(Folders::read)
                     .sorted(Comparator.comparing(Folder::path)).toList();
         } catch (IOException e) {

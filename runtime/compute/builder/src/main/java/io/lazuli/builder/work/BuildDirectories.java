@@ -77,7 +77,7 @@ final class BuildDirectories {
     }
 
     private synchronized boolean discardUnused() throws IOException {
-        List<Path> unused = !Files.isDirectory(running) ? List.of() : DurableFiles.list(running).stream()
+        List<Path> unused = DurableFiles.listIfPresent(running).stream()
                 .filter(directory -> !taken.contains(directory) && !WorkDirectories.isHeld(directory)).toList();
         for (Path directory : unused) {
             discard(directory);

@@ -1,5 +1,6 @@
 package io.lazuli.host.disk;
 
+import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
@@ -74,7 +75,7 @@ record LogTrimmer(Path directory) {
     private Collection<Logs> list() throws IOException {
         Map<String, Logs> byDeployment = new HashMap<>();
         for (Path kind : List.of(directory.resolve("instances"), directory.resolve("runs"))) {
-            for (Path top : WorkFiles.entries(kind)) {
+            for (Path top : DurableFiles.listIfPresent(kind)) {
                 String deployment = top.getFileName().toString().split("\\.", 2)[0];
                 Files.walkFileTree(top, byDeployment.computeIfAbsent(deployment, name -> new Logs()));
             }

@@ -2,6 +2,7 @@ package io.lazuli.host.disk;
 
 import io.lazuli.host.ids.IdSpace;
 import io.lazuli.host.ids.OwnedFiles;
+import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileVisitResult;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,15 +35,15 @@ final class WorkFiles extends SimpleFileVisitor<Path> {
     /** @param host has {@code instances/DEPLOYMENT.ROLE.RUN}, the like in {@code takeovers}, and {@code work/DEPLOYMENT} */
     static Map<FileOwner, HeldSpace> spaceByOwner(Path host) throws IOException {
         Map<Path, FileOwner> owners = new HashMap<>();
-        List<Path> runs = new ArrayList<>(entries(host.resolve("instances")));
-        runs.addAll(entries(host.resolve("takeovers")));
+        List<Path> runs = new ArrayList<>(DurableFiles.listIfPresent(host.resolve("instances")));
+        runs.addAll(DurableFiles.listIfPresent(host.resolve("takeovers")));
         for (Path run : runs) {
             String[] parts = run.getFileName().toString().split("\\.", 3);
             if (parts.length == 3) {
                 owners.put(run, new FileOwner(parts[0], parts[1]));
             }
         }
-        for (Path shared : entries(host.resolve("work"))) {
+        for (Path shared : DurableFiles.listIfPresent(host.resolve("work"))) {
             owners.put(shared, new FileOwner(shared.getFileName().toString(), ""));
         }
         return spaceByOwner(owners);
@@ -63,15 +63,6 @@ final class WorkFiles extends SimpleFileVisitor<Path> {
         Map<FileOwner, HeldSpace> spaces = new HashMap<>();
         usages.forEach((directory, usage) -> spaces.merge(owners.get(directory), usage, HeldSpace::plus));
         return spaces;
-    }
-
-    static List<Path> entries(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.toList();
-        }
     }
 
     private static long bytesBelow(Path directory) throws IOException {

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,9 +72,7 @@ final class ExitNotes {
         if (Files.notExists(directory)) {
             return List.of();
         }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> file.toString().endsWith(SUFFIX)).sorted().toList();
-        }
+        return DurableFiles.list(directory).stream().filter(file -> file.toString().endsWith(SUFFIX)).sorted().toList();
     }
 
     private Path file(ExitCall call) {

@@ -1,6 +1,7 @@
 package io.lazuli.host.packages;
 
 import io.lazuli.host.StartFailure;
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.role.WebOptions;
 import io.lazuli.storage.client.SessionContainers;
@@ -52,10 +53,8 @@ public record ServletContainer(List<String> arguments, Path libraries, Optional<
     /** The jars are sorted, because an archive fits only one order. */
     static ServletContainer of(ServletApi api, Path war, long stopTimeoutMillis, Optional<String> sessions) throws IOException {
         Path libraries = find(api);
-        List<Path> jars;
-        try (Stream<Path> files = Files.list(libraries)) {
-            jars = files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
-        }
+        List<Path> jars =
+                DurableFiles.list(libraries).stream().filter(file -> file.toString().endsWith(".jar")).sorted().toList();
         List<String> arguments = new ArrayList<>(List.of(
                 "-cp", jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
                 "io.lazuli.servlet." + api.word() + ".Main", war.toString(), Long.toString(stopTimeoutMillis)));

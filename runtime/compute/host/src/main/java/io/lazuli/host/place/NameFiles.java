@@ -66,7 +66,7 @@ public final class NameFiles {
                 Files.deleteIfExists(marks.resolve(name));
             }
             // A build comes before its deployment, so its cache names its tenure itself.
-            for (Path cache : entries(buildCaches)) {
+            for (Path cache : DurableFiles.listIfPresent(buildCaches)) {
                 if (BuildCacheName.isBefore(cache, name, tenure)) {
                     discard(name, cache);
                 }
@@ -88,7 +88,7 @@ public final class NameFiles {
     public Set<String> names() throws IOException {
         Set<String> names = new TreeSet<>();
         for (Path directory : List.of(instanceLogs, runLogs, work, marks, buildCaches)) {
-            entries(directory).stream().map(NameFiles::nameOf).filter(InstanceKey::isName).forEach(names::add);
+            DurableFiles.listIfPresent(directory).stream().map(NameFiles::nameOf).filter(InstanceKey::isName).forEach(names::add);
         }
         return names;
     }
@@ -102,13 +102,13 @@ public final class NameFiles {
         if (Files.exists(shared, LinkOption.NOFOLLOW_LINKS)) {
             discard(name, shared);
         }
-        for (Path kept : entries(takeovers)) {
+        for (Path kept : DurableFiles.listIfPresent(takeovers)) {
             if (nameOf(kept).equals(name)) {
                 discard(name, kept);
             }
         }
         DurableFiles.deleteTree(instanceLogs.resolve(name));
-        for (Path ofJob : entries(runLogs)) {
+        for (Path ofJob : DurableFiles.listIfPresent(runLogs)) {
             if (nameOf(ofJob).equals(name)) {
                 DurableFiles.deleteTree(ofJob);
             }
@@ -134,9 +134,5 @@ public final class NameFiles {
 
     private static String nameOf(Path entry) {
         return entry.getFileName().toString().split("\\.", 2)[0];
-    }
-
-    private static List<Path> entries(Path directory) throws IOException {
-        return Files.isDirectory(directory) ? DurableFiles.list(directory) : List.of();
     }
 }

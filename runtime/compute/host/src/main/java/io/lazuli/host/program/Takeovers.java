@@ -129,7 +129,7 @@ final class Takeovers {
     /** The volumes of this run exist now, and need no seed any more. */
     synchronized void finish(InstanceSpec spec, InstanceLog log) throws IOException {
         Path kept = directoryOf(spec);
-        List<String> wanted = entries(kept).stream().map(entry -> entry.getFileName().toString())
+        List<String> wanted = DurableFiles.listIfPresent(kept).stream().map(entry -> entry.getFileName().toString())
                 .filter(name -> name.startsWith(VOLUME)).map(name -> name.substring(VOLUME.length())).toList();
         if (wanted.isEmpty() || !spec.options().volumes().mounts().stream().map(VolumeMount::name).toList().containsAll(wanted)) {
             return;
@@ -146,7 +146,7 @@ final class Takeovers {
 
     /** Removes what is too old. */
     synchronized void sweep(long nowMillis) throws IOException {
-        for (Path kept : entries(root)) {
+        for (Path kept : DurableFiles.listIfPresent(root)) {
             if (nowMillis - Files.getLastModifiedTime(kept).toMillis() > RETENTION.toMillis()) {
                 WorkDirectories.remove(kept);
             }
@@ -156,7 +156,7 @@ final class Takeovers {
     /** The digests of the packages whose trees are lower layers. */
     synchronized Set<String> packages() throws IOException {
         Set<String> digests = new HashSet<>();
-        for (Path kept : entries(root)) {
+        for (Path kept : DurableFiles.listIfPresent(root)) {
             if (Files.isSymbolicLink(kept.resolve(TREE))) {
                 digests.add(Files.readSymbolicLink(kept.resolve(TREE)).getFileName().toString().split("\\.", 2)[0]);
             }
@@ -190,9 +190,5 @@ final class Takeovers {
         if (WorkDirectories.unlock(directory)) {
             Files.move(directory, to, StandardCopyOption.ATOMIC_MOVE);
         }
-    }
-
-    private static List<Path> entries(Path directory) throws IOException {
-        return Files.isDirectory(directory) ? DurableFiles.list(directory) : List.of();
     }
 }

@@ -69,7 +69,7 @@ public final class LossOutbox {
     }
 
     private synchronized List<Path> waiting() throws IOException {
-        return Files.isDirectory(directory) ? DurableFiles.list(directory).stream().sorted().toList() : List.of();
+        return DurableFiles.listIfPresent(directory).stream().sorted().toList();
     }
 
     private static Optional<Loss> read(Path file) throws IOException {

@@ -94,7 +94,7 @@ public final class UnsavedFiles implements WriteWatch {
     /** Reports the runs that ended with the node's last process. It must come before the first sweep. Blocks briefly. */
     public void reportLeftovers() {
         try {
-            for (Path note : Files.isDirectory(notes) ? DurableFiles.list(notes) : List.<Path>of()) {
+            for (Path note : DurableFiles.listIfPresent(notes)) {
                 try {
                     WatchedRun run = WatchedRun.parse(Files.readString(note));
                     var unused = conclude(new Active(run, Mask.NONE, 0), List.of(), () -> true);

@@ -69,7 +69,7 @@ public final class Copies implements LocalCopies, LocalLogs, AutoCloseable {
 
     /** Takes up the copies that are on the disk. It blocks. */
     public void open() throws IOException {
-        for (Path entry : Files.isDirectory(directory) ? DurableFiles.list(directory) : List.<Path>of()) {
+        for (Path entry : DurableFiles.listIfPresent(directory)) {
             String name = entry.getFileName().toString();
             if (name.endsWith(TRASH_SUFFIX)) {
                 DurableFiles.deleteTree(entry);

@@ -6,7 +6,6 @@ import io.lazuli.database.model.Databases;
 import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -63,8 +62,8 @@ final class Restorations {
     void sweep() {
         try {
             Path directory = archiveContext.logs().directory();
-            List<Path> seeds = !Files.isDirectory(directory) ? List.of()
-                    : DurableFiles.list(directory).stream().filter(entry -> entry.toString().endsWith(Seed.SUFFIX)).toList();
+            List<Path> seeds = DurableFiles.listIfPresent(directory).stream()
+                    .filter(entry -> entry.toString().endsWith(Seed.SUFFIX)).toList();
             Set<String> needed = rememberedIds();
             if (!seeds.isEmpty()) {
                 archiveContext.node().require(Databases.class).list().forEach(entry -> needed.add(entry.definition().id()));
