@@ -16,4 +16,12 @@ public interface Filtered<R> {
     default boolean needsOwners() {
         return true;
     }
+
+    /** A filter that never asks for those projects. */
+    interface WithoutOwners<R> extends Filtered<R> {
+        @Override
+        default boolean needsOwners() {
+            return false;
+        }
+    }
 }

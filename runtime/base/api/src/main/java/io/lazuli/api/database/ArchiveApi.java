@@ -67,18 +67,13 @@ public final class ArchiveApi {
     }
 
     /** Sorted by name. Of one name the live database comes first, and then the one that was deleted last. */
-    public record Archives(List<Archive> archives) implements Filtered<Archives> {
+    public record Archives(List<Archive> archives) implements Filtered.WithoutOwners<Archives> {
 
         @Override
         public Archives visibleIn(View view) {
             return new Archives(archives.stream().filter(each -> view.sees(
                     each.deletedAtMillis() == 0 ? Resource.database(each.database()) : Resource.project(each.project()),
                     each.project())).toList());
-        }
-
-        @Override
-        public boolean needsOwners() {
-            return false;
         }
     }
 

@@ -83,17 +83,12 @@ public final class DatabaseApi {
             @InPath @Named(Name.DATABASE) String database,
             @InQuery(value = "Must be true: acknowledged commits may be lost", fallback = "false") Boolean acceptLoss) {}
 
-    public record Databases(List<Database> databases) implements Filtered<Databases> {
+    public record Databases(List<Database> databases) implements Filtered.WithoutOwners<Databases> {
 
         @Override
         public Databases visibleIn(View view) {
             return new Databases(
                     databases.stream().filter(each -> view.sees(Resource.database(each.name()), each.project())).toList());
-        }
-
-        @Override
-        public boolean needsOwners() {
-            return false;
         }
     }
 

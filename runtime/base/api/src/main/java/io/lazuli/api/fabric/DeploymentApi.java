@@ -62,17 +62,12 @@ public final class DeploymentApi {
 
     private DeploymentApi() {}
 
-    public record Deployments(List<Deployment> deployments) implements Filtered<Deployments> {
+    public record Deployments(List<Deployment> deployments) implements Filtered.WithoutOwners<Deployments> {
 
         @Override
         public Deployments visibleIn(View view) {
             return new Deployments(deployments.stream()
                     .filter(each -> view.sees(Resource.deployment(each.name()), each.projectOrDefault())).toList());
-        }
-
-        @Override
-        public boolean needsOwners() {
-            return false;
         }
     }
 

@@ -34,7 +34,7 @@ public final class StatusApi {
      * @param reasons what is missing, one line each; null if ready
      */
     public record Readiness(boolean ready, @Omittable Boolean serves, @Omittable List<String> reasons)
-            implements Filtered<Readiness> {
+            implements Filtered.WithoutOwners<Readiness> {
 
         public static Readiness of(boolean ready, boolean serves, List<String> reasons) {
             return ready ? new Readiness(true, null, null) : new Readiness(false, serves ? true : null, reasons);
@@ -48,11 +48,6 @@ public final class StatusApi {
         public Readiness visibleIn(View view) {
             return view.seesCloud() || ready ? this : new Readiness(false, serves, List.of("a reader of the cloud can see why"));
         }
-
-        @Override
-        public boolean needsOwners() {
-            return false;
-        }
     }
 
     /**
@@ -63,7 +58,7 @@ public final class StatusApi {
      */
     public record Status(
             String cloud, String mode, boolean ready, List<Node> nodes, List<Group> groups, List<String> problems,
-            @Omittable Placement placement, @Omittable Links links) implements Filtered<Status> {
+            @Omittable Placement placement, @Omittable Links links) implements Filtered.WithoutOwners<Status> {
 
         public Status(String cloud, String mode, boolean ready, List<Node> nodes, List<Group> groups, List<String> problems,
                 Placement placement) {
@@ -80,11 +75,6 @@ public final class StatusApi {
             return view.seesCloud() ? this : new Status(cloud, mode, ready,
                     nodes.stream().filter(node -> node.roles().contains(Node.EDGE)).map(Node::forClients).toList(),
                     List.of(), List.of(), null);
-        }
-
-        @Override
-        public boolean needsOwners() {
-            return false;
         }
     }
 
@@ -129,17 +119,12 @@ public final class StatusApi {
      */
     public record Load(
             List<NodeLoad> nodes, @Omittable Traffic storage, @Omittable Traffic web,
-            @Omittable Map<String, Integer> instances) implements Filtered<Load> {
+            @Omittable Map<String, Integer> instances) implements Filtered.WithoutOwners<Load> {
 
         /** All its figures add up several projects. */
         @Override
         public Load visibleIn(View view) {
             return view.seesCloud() ? this : new Load(List.of(), null, null, null);
-        }
-
-        @Override
-        public boolean needsOwners() {
-            return false;
         }
     }
 

@@ -86,17 +86,12 @@ public final class AccountApi {
             @InQuery(fallback = "1000") @Range(min = 1, max = 5_000) Integer maxResults,
             @InQuery(value = "The nextMarker of the page before", fallback = "") String marker) {}
 
-    public record Accounts(List<Account> accounts, @Omittable String nextMarker) implements Filtered<Accounts> {
+    public record Accounts(List<Account> accounts, @Omittable String nextMarker) implements Filtered.WithoutOwners<Accounts> {
 
         @Override
         public Accounts visibleIn(View view) {
             return new Accounts(accounts.stream().filter(each -> view.sees(Resource.account(each.name()), each.project()))
                     .toList(), nextMarker);
-        }
-
-        @Override
-        public boolean needsOwners() {
-            return false;
         }
     }
 

@@ -124,17 +124,12 @@ public final class VolumeApi {
             @InQuery(value = "The directory that gets the entries", fallback = "") String path,
             @InQuery(value = "Drop all that the volume has", fallback = "false") Boolean replace) implements Address {}
 
-    public record Volumes(List<Summary> volumes) implements Filtered<Volumes> {
+    public record Volumes(List<Summary> volumes) implements Filtered.WithoutOwners<Volumes> {
 
         @Override
         public Volumes visibleIn(View view) {
             return new Volumes(volumes.stream().filter(one -> view.sees(Resource.deployment(one.deployment()), one.project()))
                     .toList());
-        }
-
-        @Override
-        public boolean needsOwners() {
-            return false;
         }
     }
 
