@@ -1,5 +1,7 @@
 package io.lazuli.cli.audit;
 
+import static io.lazuli.cli.terminal.Table.orDash;
+
 import io.lazuli.api.Csv;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.audit.AuditApi.Entry;
@@ -50,9 +52,5 @@ final class AuditTexts {
         String request = (method + " " + path).strip();
         String detail = request.isEmpty() || entry.detail().isEmpty() ? entry.detail() : " (" + entry.detail() + ")";
         return (entry.count() > 1 ? entry.count() + " x " : "") + request + detail;
-    }
-
-    private static String orDash(String text) {
-        return text.isEmpty() ? "-" : text;
     }
 }

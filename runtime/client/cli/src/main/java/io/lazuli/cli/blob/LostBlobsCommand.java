@@ -7,6 +7,7 @@ import io.lazuli.cli.admin.Patience;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.ServiceCall;
 import io.lazuli.cli.diagnosis.Finding;
+import io.lazuli.cli.diagnosis.Words;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import java.net.HttpURLConnection;
@@ -53,7 +54,7 @@ final class LostBlobsCommand extends CloudCommand {
             if (console().hasLostOutput()) {
                 throw new CliException("the list cannot be written");
             }
-            console().progress("checked " + blobs(checkedBlobs));
+            console().progress("checked " + Words.count(checkedBlobs, "blob"));
             page = pageAt(admin, page.nextMarker());
             printPage(page);
         }
@@ -117,14 +118,15 @@ final class LostBlobsCommand extends CloudCommand {
     }
 
     private void printAdvice() {
-        String checked = "Checked " + blobs(checkedBlobs) + ".";
+        String checked = "Checked " + Words.count(checkedBlobs, "blob") + ".";
         console().print(goneBlobs + unreachableBlobs > 0 ? "\n" + checked : checked + (complete ? " No bytes are lost." : ""));
         if (unreachableBlobs > 0) {
-            console().print("Bytes of " + blobs(unreachableBlobs) + " are unreachable. Before you delete anything, bring back "
-                    + Console.plain(String.join(", ", away)) + ".");
+            console().print("Bytes of " + Words.count(unreachableBlobs, "blob") + " are unreachable."
+                    + " Before you delete anything, bring back " + Console.plain(String.join(", ", away)) + ".");
         }
         if (goneBlobs > 0) {
-            console().print("Bytes of " + blobs(goneBlobs) + " are gone. A node that returns with its old disk brings them back."
+            console().print("Bytes of " + Words.count(goneBlobs, "blob")
+                    + " are gone. A node that returns with its old disk brings them back."
                     + "\nOtherwise restore the blobs from a backup, upload them again, or delete them."
                     + " See the page \"Lost blobs\" of the manual.");
         }
@@ -135,9 +137,5 @@ final class LostBlobsCommand extends CloudCommand {
         if (!complete) {
             console().print("The search is incomplete, because some rows cannot be read. See 'lazuli status', then repeat it.");
         }
-    }
-
-    private static String blobs(long count) {
-        return count + (count == 1 ? " blob" : " blobs");
     }
 }

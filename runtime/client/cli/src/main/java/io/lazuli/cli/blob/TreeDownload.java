@@ -1,5 +1,6 @@
 package io.lazuli.cli.blob;
 
+import io.lazuli.cli.diagnosis.Words;
 import io.lazuli.storage.client.BlobXml.Listed;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
@@ -71,9 +72,10 @@ final class TreeDownload {
         if (writtenBlobs + failedBlobs == 0) {
             throw new CliException("there are no blobs in " + prefix);
         }
-        console.print("Got " + blobs(writtenBlobs) + " into " + target.root() + " (" + ByteCount.of(writtenBytes) + ").");
+        console.print("Got " + Words.count(writtenBlobs, "blob") + " into " + target.root()
+                + " (" + ByteCount.of(writtenBytes) + ").");
         if (failedBlobs > 0) {
-            throw new CliException(blobs(failedBlobs) + " could not be written;"
+            throw new CliException(Words.count(failedBlobs, "blob") + " could not be written;"
                     + " 'lazuli blob get CONTAINER/NAME FILE' gives a blob another name");
         }
     }
@@ -179,9 +181,5 @@ final class TreeDownload {
 
     private String nameOf(Listed blob) {
         return blob.name().substring(prefix.name().length());
-    }
-
-    private static String blobs(long count) {
-        return count + (count == 1 ? " blob" : " blobs");
     }
 }

@@ -1,6 +1,5 @@
 package io.lazuli.cli.context;
 
-import io.lazuli.api.ApiException;
 import io.lazuli.api.Name;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.config.Spelling;
@@ -51,11 +50,7 @@ public record Contexts(String current, Map<String, Context> byName) {
 
     /** An empty name, as from a variable that is not set, must not mean {@code default}. */
     public static String checkedProject(String name) {
-        try {
-            return Name.PROJECT.checked(name);
-        } catch (ApiException e) {
-            throw new CliException(e.getMessage());
-        }
+        return CliException.checking(() -> Name.PROJECT.checked(name));
     }
 
     /** Empty for {@link #LOCAL}. Throws a {@link CliException} if there is no such context. */

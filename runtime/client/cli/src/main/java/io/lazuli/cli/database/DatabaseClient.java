@@ -1,6 +1,5 @@
 package io.lazuli.cli.database;
 
-import io.lazuli.api.ApiException;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.Name;
@@ -52,11 +51,7 @@ public final class DatabaseClient {
     }
 
     static String checked(Name kind, String name) {
-        try {
-            return kind.checked(name);
-        } catch (ApiException e) {
-            throw new CliException(e.getMessage());
-        }
+        return CliException.checking(() -> kind.checked(name));
     }
 
     <Q extends Record, R> Reply<R> ask(Endpoint<Q, R> endpoint, Q request) {

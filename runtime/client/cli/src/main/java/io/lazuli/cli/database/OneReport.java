@@ -1,13 +1,11 @@
 package io.lazuli.cli.database;
 
-import io.lazuli.api.ApiException;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.Name;
 import io.lazuli.api.database.ReportApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.ServiceCall;
-import io.lazuli.cli.terminal.CliException;
 import java.time.Duration;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -37,11 +35,11 @@ abstract class OneReport extends ServiceCall {
     }
 
     final String database() {
-        return checked(Name.DATABASE, database);
+        return DatabaseClient.checked(Name.DATABASE, database);
     }
 
     final String name() {
-        return checked(Name.REPORT, name);
+        return DatabaseClient.checked(Name.REPORT, name);
     }
 
     final ReportApi.OfReport report() {
@@ -58,13 +56,5 @@ abstract class OneReport extends ServiceCall {
 
     final ParameterException misuse(String message) {
         return new ParameterException(command.commandLine(), message);
-    }
-
-    static String checked(Name kind, String text) {
-        try {
-            return kind.checked(text);
-        } catch (ApiException e) {
-            throw new CliException(e.getMessage());
-        }
     }
 }

@@ -112,8 +112,8 @@ public final class ReportCommand {
         @Override
         protected void run() {
             int seconds = Math.clamp(DurationText.of("--refresh", refresh).toSeconds(), -1, Integer.MAX_VALUE);
-            ReportApi.Layout layout =
-                    new ReportApi.Layout(reports.stream().map(report -> checked(Name.REPORT, report)).toList(), seconds);
+            List<String> names = reports.stream().map(report -> DatabaseClient.checked(Name.REPORT, report)).toList();
+            ReportApi.Layout layout = new ReportApi.Layout(names, seconds);
             print(ask(ReportApi.SAVE_PAGE, new ReportApi.SavePage(database(), name(), layout)), json,
                     page -> "Saved the page " + name() + ". The console shows it.");
         }

@@ -1,5 +1,7 @@
 package io.lazuli.cli.database;
 
+import static io.lazuli.cli.terminal.Table.orDash;
+
 import io.lazuli.api.database.SessionApi.Ended;
 import io.lazuli.api.database.SessionApi.Lock;
 import io.lazuli.api.database.SessionApi.Session;
@@ -74,9 +76,5 @@ final class SessionText {
 
     private static String age(Long millis) {
         return millis == null ? "-" : Age.of(millis);
-    }
-
-    private static String orDash(String text) {
-        return text.isEmpty() ? "-" : text;
     }
 }

@@ -1,5 +1,6 @@
 package io.lazuli.cli.database;
 
+import io.lazuli.cli.diagnosis.Words;
 import io.lazuli.cli.terminal.Console;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -37,16 +38,13 @@ final class TableRows implements RowFormat {
 
     @Override
     public String end(long rowCount) {
-        return "(" + count(rowCount) + ")\n";
+        return "(" + Words.count(rowCount, "row") + ")\n";
     }
 
     @Override
     public String done(SqlStatement statement, long changedRows) {
-        return statement.verb() + ": " + (statement.changesRows() || changedRows > 0 ? count(changedRows) : "done") + "\n";
-    }
-
-    private static String count(long rows) {
-        return rows + (rows == 1 ? " row" : " rows");
+        String outcome = statement.changesRows() || changedRows > 0 ? Words.count(changedRows, "row") : "done";
+        return statement.verb() + ": " + outcome + "\n";
     }
 
     private static String cell(String value) {

@@ -3,6 +3,7 @@ package io.lazuli.cli.deployment;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.ScalingApi.Rule;
 import io.lazuli.api.fabric.ScalingApi.Scaling;
+import io.lazuli.cli.diagnosis.Words;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.DurationText;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ public final class ScalingText {
 
     private static String state(String deployment, Deployment.Role role) {
         Rule rule = role.scaling().rule();
-        String range = "scale rule (" + rule.min() + " to " + instances(rule.max()) + ")";
+        String range = "scale rule (" + rule.min() + " to " + Words.count(rule.max(), "instance") + ")";
         return switch (role.scaling().mode()) {
             case Scaling.FOLLOWING -> "follows its " + range + " and " + (role.instances() == 0 && rule.min() == 0
                     ? "is at zero until it is needed." : "has " + role.instances() + " now.");
@@ -64,9 +65,5 @@ public final class ScalingText {
         }
         return Console.plain("It goes by " + String.join(" and ", parts) + ", and shrinks after "
                 + DurationText.format(Math.ceilDiv(rule.shrinkAfterMillis(), 1_000)) + ".");
-    }
-
-    private static String instances(int count) {
-        return count + (count == 1 ? " instance" : " instances");
     }
 }

@@ -24,7 +24,7 @@ final class Rehearsal {
         Path scratch = Files.createTempDirectory(parent, "lazuli-rehearsal");
         Runnable cleanUp = () -> {
             kill(ProcessHandle.current().children().filter(child -> !others.contains(child)).toList());
-            delete(scratch);
+            UncheckedIo.run(() -> DurableFiles.deleteTree(scratch));
         };
         try {
             Interruption.guard(() -> {
@@ -45,9 +45,5 @@ final class Rehearsal {
                 children.stream().flatMap(child -> Stream.concat(Stream.of(child), child.descendants())).toList();
         all.forEach(ProcessHandle::destroyForcibly);
         Processes.awaitEnd(all, CloudStopper.KILL_WAIT_MILLIS);
-    }
-
-    private static void delete(Path directory) {
-        UncheckedIo.run(() -> DurableFiles.deleteTree(directory));
     }
 }

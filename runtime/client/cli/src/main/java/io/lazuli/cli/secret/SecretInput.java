@@ -1,6 +1,5 @@
 package io.lazuli.cli.secret;
 
-import io.lazuli.api.ApiException;
 import io.lazuli.api.secret.SecretApi;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.InputText;
@@ -57,10 +56,6 @@ public final class SecretInput {
     }
 
     private static String checked(String value) {
-        try {
-            return SecretApi.checkedValue(value);
-        } catch (ApiException e) {
-            throw new CliException(e.getMessage());
-        }
+        return CliException.checking(() -> SecretApi.checkedValue(value));
     }
 }

@@ -1,5 +1,7 @@
 package io.lazuli.cli.team;
 
+import static io.lazuli.cli.terminal.Table.orDash;
+
 import io.lazuli.api.identity.InvitationApi;
 import io.lazuli.api.project.ProjectApi;
 import io.lazuli.cli.admin.Reply;
@@ -78,10 +80,6 @@ final class InvitationCommands {
             people.invitations().forEach(one -> table.row(one.mail(), orDash(one.displayName()), "invited", one.invitedBy(), "-",
                     time(one.expiresAtMillis())));
             return table.toString();
-        }
-
-        private static String orDash(String text) {
-            return text.isEmpty() ? "-" : text;
         }
     }
 

@@ -1,6 +1,5 @@
 package io.lazuli.cli.team;
 
-import io.lazuli.api.ApiException;
 import io.lazuli.api.Resource;
 import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.project.ProjectApi;
@@ -184,11 +183,7 @@ final class ProjectCommand extends CloudCommand {
             if (!what.matches("(?s)(deployment|account)/.*")) {
                 throw new CliException("only deployment/NAME and account/NAME can be moved, not '" + what + "'");
             }
-            try {
-                return Resource.parse(what);
-            } catch (ApiException e) {
-                throw new CliException(e.getMessage());
-            }
+            return CliException.checking(() -> Resource.parse(what));
         }
 
         private Resource found(AdminClient admin) {

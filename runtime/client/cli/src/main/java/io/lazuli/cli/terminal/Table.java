@@ -12,6 +12,11 @@ public final class Table {
         rows.add(List.of(header));
     }
 
+    /** A dash stands for an empty text, so that no column is blank. */
+    public static String orDash(String text) {
+        return text.isEmpty() ? "-" : text;
+    }
+
     public Table row(Object... cells) {
         List<String> row = new ArrayList<>();
         for (Object cell : cells) {
