@@ -1,5 +1,6 @@
 package io.lazuli.kernel;
 
+import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -22,6 +23,16 @@ public final class Blocking {
             throw new CompletionException(e);
         } catch (ExecutionException | TimeoutException e) {
             throw Failures.unchecked(Failures.cause(e));
+        }
+    }
+
+    /** An interrupt comes as the cause of a {@link CompletionException}. */
+    public static void sleep(Duration duration) {
+        try {
+            Thread.sleep(duration);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CompletionException(e);
         }
     }
 }

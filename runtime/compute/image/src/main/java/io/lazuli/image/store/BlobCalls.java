@@ -4,8 +4,6 @@ import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.kernel.pacing.RetryPolicy;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
-import java.time.Duration;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /** Repeats idempotent calls of the blob service through a failover. Methods block. */
@@ -26,14 +24,5 @@ final class BlobCalls {
             call.run();
             return null;
         });
-    }
-
-    static void pause(Duration duration) {
-        try {
-            Thread.sleep(duration);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CompletionException(e);
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.lazuli.image.store;
 
 import io.lazuli.api.ApiException;
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.packing.image.Architectures;
 import io.lazuli.packing.image.Blob;
@@ -132,7 +133,7 @@ record CloudImageStore(ImageBlobs blobs, UploadReceipts receipts, ImageReference
             if (polls == MAX_LEVEL_POLLS || !members.allUnderstand(FormatLevel.IMAGES)) {
                 throw ApiException.nodesTooOld("images", FormatLevel.IMAGES);
             }
-            BlobCalls.pause(LEVEL_POLL);
+            Blocking.sleep(LEVEL_POLL);
         }
     }
 }

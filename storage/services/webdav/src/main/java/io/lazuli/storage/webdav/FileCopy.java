@@ -2,6 +2,7 @@ package io.lazuli.storage.webdav;
 
 import static io.lazuli.kernel.Blocking.await;
 
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.chunk.ChunkBuffer;
 import io.lazuli.storage.partition.blob.BlobConditions;
@@ -14,7 +15,7 @@ import io.lazuli.storage.partition.blob.BlobSource;
 import io.lazuli.storage.partition.blob.BlobState;
 import io.lazuli.storage.partition.blob.BlobTarget;
 import io.lazuli.storage.protocol.http.Progress;
-import java.util.concurrent.CompletionException;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -56,7 +57,7 @@ record FileCopy(Drive drive, DavPath from, BlobState source, DavPath to, boolean
             if (++polls > MAX_POLLS_WITHOUT_PROGRESS) {
                 throw DavException.busy("The copy of " + from.name() + " does not get on.");
             }
-            pause(POLLS.delayMillis(polls));
+            Blocking.sleep(Duration.ofMillis(POLLS.delayMillis(polls)));
             progress.moved(POLL_BYTES);
             long copiedBytes = state.copy().copiedBytes();
             state = await(drive.find(to)).filter(now -> now.copy() != null && now.copy().id().equals(id))
@@ -68,15 +69,6 @@ record FileCopy(Drive drive, DavPath from, BlobState source, DavPath to, boolean
             throw new DavException(409, "The copy of " + from.name() + " has failed, perhaps because that was changed.");
         }
         return state;
-    }
-
-    private static void pause(long millis) {
-        try {
-            Thread.sleep(millis);
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-            throw new CompletionException(stopping);
-        }
     }
 
     private BlobState overExistingBlob(BlobConditions unchanged) {
