@@ -1,6 +1,7 @@
 package io.lazuli.admin;
 
 import io.lazuli.api.StreamedDownload;
+import io.lazuli.kernel.files.UncheckedIo;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -9,7 +10,6 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
@@ -55,12 +55,10 @@ final class StreamedAnswer extends OutputStream {
     }
 
     private void writeAll() {
-        try {
+        UncheckedIo.run(() -> {
             download.content().writeTo(this);
             sendPiece(response::end);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        });
     }
 
     @Override

@@ -23,9 +23,9 @@ import io.lazuli.cli.terminal.NumberOptions;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.MembersFile;
+import io.lazuli.kernel.files.UncheckedIo;
 import io.lazuli.kernel.ports.PortTable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.Comparator;
 import java.util.List;
@@ -150,13 +150,11 @@ public final class LeaveCommand extends InstallCommand {
 
     /** The cloud's version decides, because it may keep kinds of data that this command line does not know. */
     private List<NodeApi.Loss> losses(AdminClient others, String name, NodeLayout layout, boolean up) {
-        try {
+        return UncheckedIo.get(() -> {
             NodeDisk disk = NodeDiskScan.of(layout.data());
             return NodeLosses.ask(others, name, Optional.of(disk))
                     .orElseGet(() -> MarkerRules.losses(disk, new VolumeMoves(others, name, console()).ofCloud(), up));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        });
     }
 
     private static void requireNone(List<NodeApi.Loss> losses, String outcome, NodeLayout layout, boolean up) {

@@ -3,7 +3,6 @@ package io.lazuli.cli.local;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.UncheckedIo;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,14 +26,10 @@ final class Rehearsal {
             UncheckedIo.run(() -> DurableFiles.deleteTree(scratch));
         };
         try {
-            Interruption.guard(() -> {
-                try {
-                    work.run(scratch);
-                    return null;
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            }, cleanUp);
+            Interruption.guard(() -> UncheckedIo.get(() -> {
+                work.run(scratch);
+                return null;
+            }), cleanUp);
         } finally {
             cleanUp.run();
         }

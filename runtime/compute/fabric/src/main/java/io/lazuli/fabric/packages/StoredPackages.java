@@ -8,6 +8,7 @@ import io.lazuli.host.site.PackageRoleFiles;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.FileDigest;
+import io.lazuli.kernel.files.UncheckedIo;
 import io.lazuli.packing.ProcfileRules;
 import io.lazuli.packing.input.ListingPool;
 import io.lazuli.packing.input.StoredInput;
@@ -28,7 +29,6 @@ import io.lazuli.storage.store.RowStore;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -93,13 +93,11 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
         this.cache = hostDirectory.resolve("packages");
         this.scratch = hostDirectory.resolve("transfers");
         this.formatLevel = formatLevel;
-        try {
+        UncheckedIo.run(() -> {
             DurableFiles.deleteTree(scratch);
             Files.createDirectories(scratch);
             Files.createDirectories(cache);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        });
     }
 
     private static ExecutorService pool(int threads, String name) {

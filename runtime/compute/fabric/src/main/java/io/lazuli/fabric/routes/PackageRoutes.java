@@ -136,15 +136,13 @@ public record PackageRoutes(PackageSource packages, FabricService fabric) {
     }
 
     private static void verify(Path file, String digest) {
-        try {
+        UncheckedIo.run(() -> {
             String actual = FileDigest.of(file);
             if (!actual.equals(digest)) {
                 throw new ApiException(400, "DigestMismatch", "the package arrived with the SHA-256 " + actual + ", not " + digest
                         + "; if it changed while it was sent, send it again");
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        });
     }
 
     static <T> CompletionStage<T> explained(CompletionStage<T> call, String action) {

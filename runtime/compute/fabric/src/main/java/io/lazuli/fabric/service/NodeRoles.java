@@ -21,6 +21,7 @@ import io.lazuli.kernel.DataDisk;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.files.StoppingFile;
+import io.lazuli.kernel.files.UncheckedIo;
 import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.client.TrustFiles;
 import io.lazuli.net.listen.ClientPorts;
@@ -46,7 +47,6 @@ import io.lazuli.spec.packages.PackageSource;
 import io.lazuli.storage.store.StoreSettings;
 import io.lazuli.storage.store.disk.DiskCapacity;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -132,13 +132,11 @@ public final class NodeRoles implements Service {
     private static CertificateApi.Exposed exposed(ActorSystem<?> system, ActorRef<NodeAgentProtocol.Command> agent) {
         List<InstanceStatus> instances =
                 Blocking.await(Asking.ask(agent, NodeAgentProtocol.Report::new, REPORT_TIMEOUT, system)).instances();
-        try {
+        return UncheckedIo.get(() -> {
             Set<Integer> ports = ExposedPorts.among(instances.stream().map(InstanceStatus::port).collect(Collectors.toSet()));
             return new CertificateApi.Exposed(instances.stream().filter(instance -> ports.contains(instance.port()))
                     .map(instance -> new CertificateApi.ExposedInstance(instance.key().toString(), instance.port())).toList());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        });
     }
 
     static Path hostDirectory(ServiceContext node) {

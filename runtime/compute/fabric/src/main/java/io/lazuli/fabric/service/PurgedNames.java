@@ -3,10 +3,9 @@ package io.lazuli.fabric.service;
 import io.lazuli.host.place.NameFiles;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.files.UncheckedIo;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.periodic.Periodic;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 
@@ -34,7 +33,7 @@ final class PurgedNames {
         if (!node.formatLevel().hasReached(FormatLevel.TEAMS)) {
             return;
         }
-        try {
+        UncheckedIo.run(() -> {
             List<String> next = files.names().stream().filter(name -> name.compareTo(lastName) > 0).limit(MAX_NAMES_PER_RUN)
                     .toList();
             lastName = next.size() < MAX_NAMES_PER_RUN ? "" : next.getLast();
@@ -43,8 +42,6 @@ final class PurgedNames {
                     files.purge(name, Blocking.await(tenures.of(name)));
                 }
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        });
     }
 }

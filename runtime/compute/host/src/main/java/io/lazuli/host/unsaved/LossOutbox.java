@@ -1,8 +1,8 @@
 package io.lazuli.host.unsaved;
 
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.kernel.files.UncheckedIo;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ public final class LossOutbox {
     /** A crash or a commit with an unknown outcome can repeat an event. */
     public void send() {
         synchronized (sending) {
-            try {
+            UncheckedIo.run(() -> {
                 List<Path> files = waiting();
                 List<Loss> losses = new ArrayList<>();
                 for (Path file : files) {
@@ -62,9 +62,7 @@ public final class LossOutbox {
                         Files.delete(file);
                     }
                 }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            });
         }
     }
 

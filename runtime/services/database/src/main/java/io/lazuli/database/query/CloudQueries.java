@@ -11,8 +11,8 @@ import io.lazuli.database.query.Servers.Found;
 import io.lazuli.database.routes.DatabaseOperations.Named;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.DataDisk;
+import io.lazuli.kernel.files.UncheckedIo;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -66,28 +66,24 @@ final class CloudQueries implements Queries {
     public Download download(Named database, Query query, Format format, String name) {
         BoundSql sql = BoundSql.of(query);
         Found found = servers.find(database);
-        try {
+        return UncheckedIo.get(() -> {
             Limits limits = fileLimits(format);
             ResultFile file = newFile(found.definition().project(), format);
             Download download = fill(file, name, () -> run(sql, found, limits, file));
             file.closeAfter(settings.sendTimeout());
             return download;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        });
     }
 
     @Override
     public Download scheduled(Named database, Query query, String name) {
         BoundSql sql = BoundSql.of(query);
         Found found = servers.find(database);
-        try {
+        return UncheckedIo.get(() -> {
             Limits limits = fileLimits(Format.CSV);
             ResultFile file = new ResultFile(spool.directory(), Format.CSV, () -> { });
             return fill(file, name, () -> runner.run(found, sql, limits, file));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        });
     }
 
     private static Download fill(ResultFile file, String name, Supplier<Outcome> query) throws IOException {

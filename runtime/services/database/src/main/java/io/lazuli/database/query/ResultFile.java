@@ -9,7 +9,6 @@ import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -46,15 +45,13 @@ final class ResultFile implements RowSink, Closeable {
 
     @Override
     public void begin(List<Column> columns) {
-        try {
+        UncheckedIo.run(() -> {
             out = new BufferedOutputStream(Channels.newOutputStream(file.truncate(0)));
             sheet = switch (format) {
                 case CSV -> new CsvSheet(columns, out);
                 case XLSX -> new XlsxSheet(columns, out);
             };
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        });
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.lazuli.fleet.upgrade.Rollout.Phase;
 import io.lazuli.fleet.upgrade.Rollout.StepState;
 import io.lazuli.fleet.upgrade.UpgradeState.Upgrade;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.files.UncheckedIo;
 import io.lazuli.service.blobs.UpgradeArchive;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -73,7 +74,7 @@ final class RolloutAgent {
             awaitsApplicationsSinceNanos = clock.nanos();
         }
         awaitsApplications = false;
-        try {
+        UncheckedIo.run(() -> {
             boolean steady = isSteady(state);
             if (steady && process.onTrial()) {
                 process.confirm();
@@ -86,9 +87,7 @@ final class RolloutAgent {
             } else if (state.upgrade() == null && !process.onTrial()) {
                 process.deleteOtherVersions();
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        });
     }
 
     private boolean isSteady(UpgradeState state) {
