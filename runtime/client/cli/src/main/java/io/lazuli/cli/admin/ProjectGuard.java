@@ -49,15 +49,10 @@ final class ProjectGuard {
 
     private synchronized List<ProjectApi.Project> projects() {
         if (projects == null) {
-            try {
-                projects = ofCloud.call(ProjectApi.LIST).projects();
-            } catch (AdminException e) {
-                if (e.status() != HttpURLConnection.HTTP_NOT_FOUND && e.status() != HttpURLConnection.HTTP_FORBIDDEN) {
-                    throw e;
-                }
-                // The node is of an earlier release, or the caller only runs reports.
-                projects = List.of();
-            }
+            // A node of an earlier release lacks the route, and a caller who only runs reports may not list projects.
+            projects = Lookup.unless(
+                    e -> e.status() == HttpURLConnection.HTTP_NOT_FOUND || e.status() == HttpURLConnection.HTTP_FORBIDDEN,
+                    () -> ofCloud.call(ProjectApi.LIST).projects()).orElse(List.of());
         }
         return projects;
     }

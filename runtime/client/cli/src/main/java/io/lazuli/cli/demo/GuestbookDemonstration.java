@@ -7,7 +7,7 @@ import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.api.fabric.UpdateApi.Change;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.demo.GuestbookClient.Entry;
 import io.lazuli.cli.demo.GuestbookClient.Requests;
 import io.lazuli.cli.demo.GuestbookProof.Deployed;
@@ -156,13 +156,8 @@ final class GuestbookDemonstration {
 
     /** @return how many are ready */
     private long lookAtInstances() {
-        try {
-            instances = admin.call(DeploymentApi.INSTANCES, ListInstances.of(DEPLOYMENT)).instances();
-        } catch (AdminException e) {
-            if (e.status() != HttpURLConnection.HTTP_UNAVAILABLE) {
-                throw e;
-            }
-        }
+        instances = Lookup.unless(refusal -> refusal.status() == HttpURLConnection.HTTP_UNAVAILABLE,
+                () -> admin.call(DeploymentApi.INSTANCES, ListInstances.of(DEPLOYMENT)).instances()).orElse(instances);
         return instances.stream().filter(instance -> instance.state().equalsIgnoreCase("Ready")).count();
     }
 

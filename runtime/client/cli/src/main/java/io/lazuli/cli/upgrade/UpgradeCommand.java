@@ -4,6 +4,7 @@ import io.lazuli.api.fleet.UpgradeApi;
 import io.lazuli.api.fleet.UpgradeApi.UpgradeStatus;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.admin.Patience;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.Destroys;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -83,17 +85,13 @@ public final class UpgradeCommand extends RolloutCall {
 
     private Reply<UpgradeStatus> begin(AdminClient admin, String sha256) {
         UpgradeApi.BeginUpgrade request = new UpgradeApi.BeginUpgrade(id, sha256, allowRoot, timeoutSeconds, ignored);
-        try {
-            return order(() -> admin.ask(UpgradeApi.BEGIN, request));
-        } catch (AdminException e) {
-            if (!e.code().equals(UpgradeApi.ARCHIVE_MISSING)) {
-                throw e;
-            }
-        }
-        long sizeBytes = archive.toFile().length();
-        admin.upload(UpgradeApi.UPLOAD, new UpgradeApi.UploadArchive(sha256, sizeBytes), archive,
-                new Progress(console(), archive.getFileName().toString(), sizeBytes)::show);
-        return order(() -> admin.ask(UpgradeApi.BEGIN, request));
+        Supplier<Reply<UpgradeStatus>> beginning = () -> order(() -> admin.ask(UpgradeApi.BEGIN, request));
+        return Lookup.unless(UpgradeApi.ARCHIVE_MISSING, beginning).orElseGet(() -> {
+            long sizeBytes = archive.toFile().length();
+            admin.upload(UpgradeApi.UPLOAD, new UpgradeApi.UploadArchive(sha256, sizeBytes), archive,
+                    new Progress(console(), archive.getFileName().toString(), sizeBytes)::show);
+            return beginning.get();
+        });
     }
 
     private String checkedDigest() {
