@@ -53,8 +53,8 @@ final class RouterSupervisor implements AutoCloseable {
             }
             if (lastStart.isCompletedExceptionally()) {
                 lastStart = CompletableFuture.supplyAsync(starter, blocking);
-                var unused = lastStart.thenCompose(SandboxRouter::ended).thenCompose(end -> require(self).exceptionally(failure -> {
-                    LOG.warn("The node's network hub does not start again: {}", Failures.cause(failure).getMessage());
+                var unused = lastStart.thenCompose(SandboxRouter::ended).thenCompose(end -> require(self).exceptionally(e -> {
+                    LOG.warn("The node's network hub does not start again: {}", Failures.cause(e).getMessage());
                     return null;
                 }));
             }
