@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.config.ConfigFile;
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.MembersFile;
 import io.lazuli.kernel.files.MirroredFile;
 import io.lazuli.storage.store.raft.transport.Starts;
@@ -120,13 +121,8 @@ final class OldNodes implements AutoCloseable {
 
     private static Kin kin(Path directory) throws IOException {
         Path store = directory.resolve("store");
-        Set<String> replicas = Set.of();
-        if (Files.isDirectory(store)) {
-            try (Stream<Path> kept = Files.list(store)) {
-                replicas = kept.map(one -> one.getFileName().toString()).filter(name -> name.startsWith("group-"))
-                        .collect(Collectors.toSet());
-            }
-        }
+        Set<String> replicas = DurableFiles.listIfPresent(store).stream().map(one -> one.getFileName().toString())
+                .filter(name -> name.startsWith("group-")).collect(Collectors.toSet());
         return new Kin(directory, cloudName(directory), storesKnownIn(store),
                 Set.copyOf(MembersFile.read(directory).addresses()), replicas);
     }

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.lazuli.cli.local.NodeCommandLine;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.files.DiskProbe;
+import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,11 +26,9 @@ final class NodeSites {
         if (Files.exists(root.resolve(CONF))) {
             return List.of(root.resolve(CONF));
         }
-        if (!Files.isDirectory(root)) {
-            return List.of();
-        }
-        try (Stream<Path> all = Files.list(root)) {
-            return all.filter(path -> path.getFileName().toString().matches("node-[1-9][0-9]?"))
+        try {
+            return DurableFiles.listIfPresent(root).stream()
+                    .filter(path -> path.getFileName().toString().matches("node-[1-9][0-9]?"))
                     .sorted(Comparator.comparing((Path path) -> path.toString().length()).thenComparing(Path::toString))
                     .map(path -> path.resolve(CONF)).toList();
         } catch (IOException e) {

@@ -2,6 +2,7 @@ package io.lazuli.cli.project;
 
 import io.lazuli.cli.deployment.ProjectName;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -62,12 +63,8 @@ public final class ProjectWriter {
     }
 
     private static void requireEmpty(Path project) throws IOException {
-        if (Files.isDirectory(project)) {
-            try (Stream<Path> files = Files.list(project)) {
-                if (files.allMatch(file -> file.endsWith(".git"))) {
-                    return;
-                }
-            }
+        if (Files.isDirectory(project) && DurableFiles.list(project).stream().allMatch(file -> file.endsWith(".git"))) {
+            return;
         }
         if (Files.exists(project)) {
             throw new CliException(project + " exists and is no empty directory; choose another name");
@@ -91,11 +88,10 @@ public final class ProjectWriter {
     /** The first group of the pattern, in the name of the newest file that matches. */
     private String version(String folder, String pattern) throws IOException {
         Pattern name = Pattern.compile(pattern);
-        try (Stream<Path> files = Files.list(distribution.resolve(folder))) {
-            return files.sorted(Comparator.comparingLong(file -> -file.toFile().lastModified()))
-                    .map(file -> name.matcher(file.getFileName().toString())).filter(Matcher::matches).findFirst()
-                    .orElseThrow(() -> new CliException(distribution.resolve(folder) + " is incomplete; install Lazuli again"))
-                    .group(1);
-        }
+        return DurableFiles.list(distribution.resolve(folder)).stream()
+                .sorted(Comparator.comparingLong(file -> -file.toFile().lastModified()))
+                .map(file -> name.matcher(file.getFileName().toString())).filter(Matcher::matches).findFirst()
+                .orElseThrow(() -> new CliException(distribution.resolve(folder) + " is incomplete; install Lazuli again"))
+                .group(1);
     }
 }
