@@ -267,6 +267,13 @@ class ArchitectureTest {
         check(importsOnlyOurs(SPEC, NET, "io.lazuli.kernel..", "io.lazuli.packing..", "io.lazuli.role..", "io.lazuli.support.."));
     }
 
+    /** There it would read defaults. */
+    @Test
+    void codeInARoleHostReadsOnlyTheOptionsThatReachIt() {
+        check(noClasses().that().resideInAnyPackage("io.lazuli.host.code..", "io.lazuli.host.queue..", "io.lazuli.host.site..")
+                .should().callMethod("io.lazuli.host.code.CodeSpec", "options"));
+    }
+
     @Test
     void gatewaysKnowHostsOnlyByTheirMessages() {
         check(noClasses().that().resideInAPackage("io.lazuli.gateway..")

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValue;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.HistoryEntry;
@@ -294,8 +295,12 @@ final class RoleKeysAdapter implements AutoCloseable {
     /** The role that a role host reads from that line, in the stored form. */
     String arrived(String hostLine) throws Exception {
         CodeSpec code = (CodeSpec) call(((Optional<?>) call(type("RoleHostLine"), "read", hostLine)).orElseThrow(), "code");
+        RoleOptions options = code.options();
+        for (Map.Entry<String, ConfigValue> value : code.codeOptions().entrySet()) {
+            options = options.with(value.getKey(), value.getValue().unwrapped());
+        }
         return stored(List.of(new RoleSpec(code.key().role(), code.kind(), code.roleClass(), Isolation.SERVICE, code.memoryMib(),
-                code.stopTimeoutMillis(), code.settings(), 1, code.options())), Overrides.NONE);
+                code.stopTimeoutMillis(), code.settings(), 1, options)), Overrides.NONE);
     }
 
     @Override

@@ -34,7 +34,7 @@ public final class CodeRunner {
         InstanceLog log = logs.apply(spec.key()).masking(spec.mask());
         QueueClient queues = spec.grant().storage().map(this::queuesOf).orElse(ownQueues);
         InstanceContext context = new InstanceContext(spec, peers, new InstanceLogger(spec.key().toString(), log), queues);
-        long heartbeatMillis = spec.options().heartbeatTimeoutMillis();
+        long heartbeatMillis = spec.codeOptions().getLong("heartbeatTimeoutMillis");
         CodeEvents watched = heartbeatMillis > 0 ? new HeartbeatWatch(heartbeatMillis, context, events) : events;
         return switch (spec.kind()) {
             case WORKER, JOB -> WorkerCode.start(spec, context, log, watched, WorkerRole.class::cast);

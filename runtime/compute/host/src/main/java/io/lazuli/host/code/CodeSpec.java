@@ -1,5 +1,6 @@
 package io.lazuli.host.code;
 
+import com.typesafe.config.Config;
 import io.lazuli.host.identity.RunIdentity;
 import io.lazuli.host.log.Mask;
 import io.lazuli.host.network.NetworkNamespace;
@@ -9,6 +10,7 @@ import io.lazuli.host.sandbox.Sandbox;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.config.Secrets;
 import io.lazuli.net.listen.LoopbackPort;
+import io.lazuli.spec.conf.RoleKeyTable;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.role.DatabaseVariables;
 import io.lazuli.spec.role.RoleKind;
@@ -25,15 +27,17 @@ import java.util.stream.Stream;
  *
  * @param generation of the instance
  * @param interruptAfterMillis from being asked to stop to being interrupted
+ * @param options for the node; a role host has none
  * @param memoryMib the role's {@code memory}
  * @param arguments of a job
  * @param grant its secrets and the variables of its databases are added to the settings
  * @param besideInstance of a job, as in {@link io.lazuli.spec.agent.JobProtocol.Order}
+ * @param codeOptions for the code that runs a class, as {@link RoleKeyTable#forRoleHost} gives them
  */
 public record CodeSpec(
         InstanceKey key, long generation, long run, RoleKind kind, String roleClass, Map<String, String> settings,
         long stopTimeoutMillis, long interruptAfterMillis, RoleJars jars, RoleOptions options, int memoryMib, CodePlace place,
-        List<String> arguments, Grant grant, Optional<RoleKind> besideInstance) {
+        List<String> arguments, Grant grant, Optional<RoleKind> besideInstance, Config codeOptions) {
 
     /** Shorter plain settings are words such as {@code true}, whatever their names say. */
     private static final int MIN_PASSWORD_CHARS = 8;
@@ -51,7 +55,7 @@ public record CodeSpec(
             long stopTimeoutMillis, long interruptAfterMillis, RoleJars jars, RoleOptions options, int memoryMib,
             CodePlace place, List<String> arguments, Grant grant) {
         this(key, generation, run, kind, roleClass, settings, stopTimeoutMillis, interruptAfterMillis, jars, options, memoryMib,
-                place, arguments, grant, Optional.empty());
+                place, arguments, grant, Optional.empty(), RoleKeyTable.forRoleHost(options));
     }
 
     public CodeSpec(

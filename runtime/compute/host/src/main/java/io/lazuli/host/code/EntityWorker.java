@@ -50,13 +50,14 @@ final class EntityWorker implements WorkerRole {
             EntityWorker worker = new EntityWorker(context, new EntityHost(new EntityHost.Needs(
                     () -> newRole(type), Commands.of(type), node.json(), context, node.link(),
                     behavior -> RoleActorSupervisor.scoped(behavior, type.getClassLoader(), log, () -> {}),
-                    new Problems(events), NodeAccess::nowMillis, spec.options().entity().pipelined())), spawner, code);
-            List<String> http = spec.options().entity().httpCommands();
+                    new Problems(events), NodeAccess::nowMillis, spec.codeOptions().getBoolean("entity.pipelined"))),
+                    spawner, code);
+            List<String> http = spec.codeOptions().getStringList("entity.httpCommands");
             if (!http.isEmpty()) {
                 worker.sources.add(
                         new WebWorker(spec, new EntityHandler(context.role(), http, node.entities(), node.json()), log));
             }
-            if (!spec.options().queue().name().isEmpty()) {
+            if (!spec.codeOptions().getString("queue.name").isEmpty()) {
                 worker.sources.add(new QueueWorker(spec, new QueueFeed(node.entities(), node.json()), context, queues, code));
             }
             return worker;

@@ -1,8 +1,10 @@
 package io.lazuli.host.code;
 
+import com.typesafe.config.Config;
 import io.lazuli.host.packages.CodeRun;
 import io.lazuli.host.packages.RoleClassLoader;
 import io.lazuli.host.site.StaticSite;
+import io.lazuli.spec.role.WebOptions;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 
@@ -14,7 +16,9 @@ record LoadedRole<R>(R role, RoleClassLoader loader) implements AutoCloseable {
         RoleClassLoader loader = RoleClassLoader.of(new CodeRun(spec.key(), spec.generation(), spec.run()), spec.jars());
         try {
             Thread.currentThread().setContextClassLoader(loader);
-            Object role = spec.options().web().servesSite() ? new StaticSite(spec.jars().jar(), spec.options().web())
+            Config web = spec.codeOptions().getConfig("web");
+            WebOptions site = new WebOptions(0, 0, "", false, false, "", false, web.getString("site"), web.getString("fallback"));
+            Object role = site.servesSite() ? new StaticSite(spec.jars().jar(), site)
                     : Class.forName(spec.roleClass(), true, loader).getConstructor().newInstance();
             return new LoadedRole<>(kind.cast(role), loader);
         } catch (InvocationTargetException e) {

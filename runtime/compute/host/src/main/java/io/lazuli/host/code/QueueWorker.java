@@ -1,5 +1,6 @@
 package io.lazuli.host.code;
 
+import com.typesafe.config.Config;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.queue.QueueClient;
 import io.lazuli.host.queue.QueueReceiver;
@@ -40,7 +41,11 @@ final class QueueWorker implements WorkerRole, Supervision {
 
     @Override
     public void onStart(RoleContext context) throws Exception {
-        QueueOptions configured = spec.options().queue().of(spec.key().deployment(), spec.key().role());
+        Config queue = spec.codeOptions().getConfig("queue");
+        QueueOptions configured = new QueueOptions(queue.getString("name"), queue.getInt("concurrency"),
+                queue.getInt("maxAttempts"), queue.getBoolean("base64"), queue.getLong("retryDelayMillis"),
+                queue.getLong("visibilityTimeoutMillis"), queue.getString("blobs"))
+                .of(spec.key().deployment(), spec.key().role());
         QueueOptions options = role.queueName(context).map(configured::withName).orElse(configured);
         if (configured.takesBlobs() && !options.equals(configured)) {
             throw new IllegalStateException("the role has the key 'blobs', so queueName must not name a queue");

@@ -36,9 +36,10 @@ final class WorkflowWorker implements WorkerRole {
         this.role = role;
         this.instance = instance;
         this.code = new WorkflowCode(role, instance, instance.node()::json, instance.node()::roleOf,
-                spec.options().holdsOnException());
+                spec.codeOptions().getBoolean("holdsOnException"));
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        this.threads = new WorkflowThreads(code, spec.options().maxSteps(), instance.logger(), work -> Thread.ofVirtual()
+        int maxSteps = spec.codeOptions().getInt("maxSteps");
+        this.threads = new WorkflowThreads(code, maxSteps, instance.logger(), work -> Thread.ofVirtual()
                 .name(spec.instanceId()).unstarted(() -> {
                     Thread.currentThread().setContextClassLoader(loader);
                     RoleOutput.to(log);

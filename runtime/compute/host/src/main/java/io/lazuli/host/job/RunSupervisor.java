@@ -20,6 +20,7 @@ import io.lazuli.spec.agent.Exits;
 import io.lazuli.spec.agent.JobProtocol;
 import io.lazuli.spec.agent.RunResult;
 import io.lazuli.spec.agent.RunResult.State;
+import io.lazuli.spec.conf.RoleKeyTable;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.role.Isolation;
@@ -175,7 +176,8 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
         code = new CodeSpec(
                 spec.key(), spec.generation(), 1, RoleKind.JOB, spec.roleClass(), spec.settings(), spec.stopTimeoutMillis(),
                 node.shared().settings().interruptAfterMillis(), prepared.jars(), spec.options(), spec.memoryMib(),
-                prepared.place(), order.arguments(), prepared.grant(), order.besideInstance());
+                prepared.place(), order.arguments(), prepared.grant(), order.besideInstance(),
+                RoleKeyTable.forRoleHost(spec.options()));
         reportEnd = node.shared().runs().started(spec);
         host.start(code);
         pauses = new PauseCredit(host::pausedNanos);

@@ -111,8 +111,6 @@ public final class RoleHostArchive {
         String key = Base64.getEncoder().encodeToString(new byte[SigningKey.MIN_KEY_BYTES]);
         StorageAccess storage = new StorageAccess("", List.of(url.resolve("account")), "account", key);
         RoleJars jars = new RoleJars(RoleHostCommandLine.jarOf(RehearsedRole.class), List.of());
-        // This role ignores it, but the classes that read options get into the archive.
-        RoleOptions options = RoleOptions.NONE.with("web.fallback", "index.html");
         return List.of(
                 new RoleHostMessage.Configure(
                         ProcessHandle.current().pid(), scratch, LOG_BYTES, TIMEOUT_MILLIS, storage,
@@ -120,7 +118,7 @@ public final class RoleHostArchive {
                 new RoleHostMessage.Peers(List.of(new PeerInfo(KEY, "node", InstanceState.STARTING))),
                 new RoleHostMessage.StartCode(new CodeSpec(
                         KEY, 1, 1, RoleKind.WEB, RehearsedRole.class.getName(), Map.of(), TIMEOUT_MILLIS, TIMEOUT_MILLIS, jars,
-                        options, PackageLimits.DEFAULT_MEMORY_MIB,
+                        RoleOptions.NONE, PackageLimits.DEFAULT_MEMORY_MIB,
                         new CodePlace(LOOPBACK, url.getPort(), scratch, url.resolve("rehearsal/"), LinkAddress.NONE))));
     }
 

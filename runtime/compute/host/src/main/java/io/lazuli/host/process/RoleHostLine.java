@@ -3,7 +3,6 @@ package io.lazuli.host.process;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigSyntax;
@@ -27,7 +26,6 @@ import io.lazuli.host.process.RoleHostMessage.StopCode;
 import io.lazuli.host.process.RoleHostMessage.Up;
 import io.lazuli.role.CloudService;
 import io.lazuli.spec.agent.NodeAgentProtocol.PeerInfo;
-import io.lazuli.spec.conf.RoleKeyTable;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceState;
 import io.lazuli.spec.instance.StorageAccess;
@@ -173,7 +171,7 @@ final class RoleHostLine {
         json.put("interruptAfterMillis", code.interruptAfterMillis());
         json.put("jar", code.jars().jar().toString());
         json.put("libraries", code.jars().libraries().stream().map(Path::toString).toList());
-        json.put("options", RoleKeyTable.forRoleHost(code.options()));
+        json.put("options", code.codeOptions().root().unwrapped());
         code.grant().storage().ifPresent(access -> storage(json, access));
         json.put("databases", code.grant().databases().stream().map(database -> Map.of(
                 "name", database.name(), "host", database.host(), "port", database.port(), "user", database.user(),
@@ -202,8 +200,7 @@ final class RoleHostLine {
         return new CodeSpec(
                 key(json), json.getLong("generation"), json.getLong("run"), RoleKind.valueOf(json.getString("kind")),
                 json.getString("roleClass"), settings, json.getLong("stopTimeoutMillis"), json.getLong("interruptAfterMillis"),
-                new RoleJars(Path.of(json.getString("jar")), libraries), options(json.getObject("options")),
-                json.getInt("memoryMib"),
+                new RoleJars(Path.of(json.getString("jar")), libraries), RoleOptions.NONE, json.getInt("memoryMib"),
                 new CodePlace(
                         json.getString("host"), json.getInt("port"), Path.of(json.getString("workDirectory")),
                         URI.create(json.getString("rolesUrl")),
@@ -212,7 +209,7 @@ final class RoleHostLine {
                 json.getStringList("arguments"),
                 new Grant(json.hasPath("account") ? Optional.of(storage(json)) : Optional.empty(), Map.of(), Optional.empty(),
                         json.hasPath("databases") ? json.getConfigList("databases").stream().map(RoleHostLine::database).toList()
-                                : List.of()).with(identity(json)));
+                                : List.of()).with(identity(json)), Optional.empty(), json.getConfig("options"));
     }
 
     private static RunIdentity identity(Config json) {
@@ -230,15 +227,6 @@ final class RoleHostLine {
         Map<String, String> texts = new HashMap<>();
         json.getObject(path).forEach((name, value) -> texts.put(name, (String) value.unwrapped()));
         return texts;
-    }
-
-    /** It does not use the table of keys, which would slow the start of a role host. */
-    private static RoleOptions options(ConfigObject byPath) {
-        RoleOptions options = RoleOptions.NONE;
-        for (Map.Entry<String, Object> value : byPath.unwrapped().entrySet()) {
-            options = options.with(value.getKey(), value.getValue());
-        }
-        return options;
     }
 
     private static void instance(Map<String, Object> json, InstanceKey key, long run) {

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.lazuli.host.HostSettings.QueueSettings;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.code.Grant;
 import io.lazuli.host.link.LinkAddress;
 import io.lazuli.host.packages.RoleJars;
 import io.lazuli.spec.agent.NodeAgentProtocol.PeerInfo;
+import io.lazuli.spec.conf.RoleKeyTable;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceState;
 import io.lazuli.spec.instance.StorageAccess;
@@ -41,9 +43,11 @@ class RoleHostLineTest {
                 new RoleHostMessage.StartCode(new CodeSpec(
                         KEY, 4, Long.MAX_VALUE, RoleKind.ACTOR, "a.B$C", Map.of("a.b", ODD, "empty", ""), 5, 6,
                         new RoleJars(Path.of("/x.jar"), List.of(Path.of("/l/1.jar"), Path.of("/l/2.jar"))),
-                        new RoleOptions(List.of(), "", 0, 7, List.of(), false).with("holdsOnException", true), 8,
+                        RoleOptions.NONE, 8,
                         new CodePlace("::1", 20_000, Path.of("/w/a b"), URI.create("http://h:3/.lazuli/roles/d/"),
-                                new LinkAddress(4, "secret", 5)))),
+                                new LinkAddress(4, "secret", 5)), List.of(), Grant.NONE, Optional.empty(),
+                        RoleKeyTable.forRoleHost(
+                                new RoleOptions(List.of(), "", 0, 7, List.of(), false).with("holdsOnException", true)))),
                 new RoleHostMessage.StopCode(KEY, 1),
                 new RoleHostMessage.EndCode(KEY, 1),
                 new RoleHostMessage.Peers(List.of(new PeerInfo(KEY, "node-1", InstanceState.CYCLING))),

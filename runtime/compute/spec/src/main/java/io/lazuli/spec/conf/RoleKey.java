@@ -70,7 +70,7 @@ public final class RoleKey<T> {
         DERIVED,
         /** A change restarts no instance. */
         IN_PLACE,
-        /** The code in a role host gets the value with its options. */
+        /** Code in a role host can read the value, see {@link RoleKeyTable#forRoleHost}. */
         TO_ROLE_HOST,
         /** {@code null} is an error, and not the default. */
         NOT_NULL,

@@ -48,6 +48,8 @@ import static io.lazuli.spec.conf.StoredSection.SIZING;
 import static io.lazuli.spec.conf.StoredSection.VOLUMES;
 import static io.lazuli.spec.conf.StoredSection.WEB;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.packing.PageKeys;
@@ -458,12 +460,15 @@ public final class RoleKeyTable {
                 .map(name -> name.substring(prefix.length())).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The values that a role host needs and that are not the defaults, by their paths in {@link RoleOptions}. */
-    public static Map<String, Object> forRoleHost(RoleOptions options) {
+    /**
+     * The values that code in a role host can read, by their paths in {@link RoleOptions}, such as {@code queue.name}. The host
+     * does not make records of them, because the reflection would slow its start.
+     */
+    public static Config forRoleHost(RoleOptions options) {
         RoleSpec role = RoleKey.DEFAULTS.withOptions(options);
-        return ROWS.stream().filter(key -> key.has(TO_ROLE_HOST) && key.differsFromDefault(role)).collect(Collectors.toMap(
+        return ConfigFactory.parseMap(ROWS.stream().filter(key -> key.has(TO_ROLE_HOST)).collect(Collectors.toMap(
                 key -> key.field().orElseThrow().path().substring(OPTIONS.pathPrefix.length()),
-                key -> key.valueOf(role) instanceof Enum<?> constant ? constant.name() : key.valueOf(role)));
+                key -> key.valueOf(role) instanceof Enum<?> constant ? constant.name() : key.valueOf(role))));
     }
 
     /** The row of a role's key with exactly this name. */
