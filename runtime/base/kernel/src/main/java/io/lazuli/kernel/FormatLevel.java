@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 32);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 33);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -135,6 +135,9 @@ public final class FormatLevel {
 
     /** From here on projects may have grants of public ports, and quotas of databases, images and snapshots. */
     public static final int SHARES = 32;
+
+    /** From here on actor roles may take a queue, runs may have an actor system of their own, and entities a heartbeat. */
+    public static final int ACTORS = 33;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 

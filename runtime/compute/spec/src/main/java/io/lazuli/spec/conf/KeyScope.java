@@ -1,5 +1,6 @@
 package io.lazuli.spec.conf;
 
+import static io.lazuli.spec.role.RoleKind.ACTOR;
 import static io.lazuli.spec.role.RoleKind.ENTITY;
 import static io.lazuli.spec.role.RoleKind.JOB;
 import static io.lazuli.spec.role.RoleKind.QUEUE;
@@ -28,8 +29,10 @@ public record KeyScope(String roles, Predicate<RoleDraft> takes, String problem)
     static final KeyScope NO_JOBS =
             new KeyScope("not jobs", role -> !role.is(JOB), "a job has runs and no instances; remove this key");
     static final KeyScope QUEUE_READERS = new KeyScope(
-            "queue roles, and entities with a `queue`", role -> role.is(QUEUE) || (role.is(ENTITY) && role.has("queue")),
-            "is only for kind = queue, or an entity with a 'queue'");
+            "queue roles, and actors and entities with a `queue`",
+            role -> role.is(QUEUE) || (role.is(ACTOR, ENTITY) && role.has("queue")),
+            "is only for kind = queue, or an actor or entity with a 'queue'");
+    static final KeyScope BEHAVIORS = kinds("actors and entities", "is only for kind = actor and kind = entity", ACTOR, ENTITY);
     static final KeyScope ENTITIES = kinds("entities", "is only for kind = entity", ENTITY);
     static final KeyScope IMAGES = new KeyScope("images", role -> role.has("image"), "is only for a role with an 'image'");
     static final KeyScope NO_IMAGES =

@@ -49,7 +49,7 @@ public final class RoleKey<T> {
     private final KeyType<T> type;
     private final String sentence;
     private final List<KeyScope> scopes = new ArrayList<>();
-    private final Map<RoleFeature, Predicate<T>> valueFeatures = new LinkedHashMap<>();
+    private final Map<RoleFeature, Predicate<RoleSpec>> valueFeatures = new LinkedHashMap<>();
     private Optional<Field> field = Optional.empty();
     private RoleFeature feature = RoleFeature.FIRST;
     private String defaultText = "";
@@ -121,7 +121,13 @@ public final class RoleKey<T> {
 
     /** Some values need a higher level than the key. */
     RoleKey<T> since(RoleFeature needed, Predicate<T> values) {
-        valueFeatures.put(needed, values);
+        valueFeatures.put(needed, role -> values.test(valueOf(role)));
+        return this;
+    }
+
+    /** Roles of this kind need a higher level for the key than the others. */
+    RoleKey<T> since(RoleFeature needed, RoleKind kind) {
+        valueFeatures.put(needed, role -> role.kind() == kind && differsFromDefault(role));
         return this;
     }
 
@@ -222,7 +228,7 @@ public final class RoleKey<T> {
     }
 
     Stream<RoleFeature> featuresOfValue(RoleSpec role) {
-        return valueFeatures().stream().filter(needed -> valueFeatures.get(needed).test(valueOf(role)));
+        return valueFeatures().stream().filter(needed -> valueFeatures.get(needed).test(role));
     }
 
     /** With dots within a block. {@code NAME} stands for that of an entry. */

@@ -1,5 +1,6 @@
 package io.lazuli.spec.conf;
 
+import static io.lazuli.spec.conf.KeyScope.BEHAVIORS;
 import static io.lazuli.spec.conf.KeyScope.ENTITIES;
 import static io.lazuli.spec.conf.KeyScope.HTTP_ROLES;
 import static io.lazuli.spec.conf.KeyScope.IMAGES;
@@ -163,9 +164,9 @@ public final class RoleKeyTable {
                             new KeyScope("classes", role -> !role.options().isProgram(),
                                     "is only for a class, because a program cannot give one; a web program has 'health'"),
                             without("site", "is only for a class, because a static site cannot give one"),
-                            new KeyScope("not entities", role -> !role.is(RoleKind.ENTITY), "is not for kind = entity"),
                             new KeyScope("not workflows", role -> !role.is(RoleKind.WORKFLOW),
-                                    "is not for kind = workflow; give its steps a time limit")),
+                                    "is not for kind = workflow; give its steps a time limit"))
+                    .since(RoleFeature.several(FormatLevel.ACTORS, "entities with a heartbeat"), RoleKind.ENTITY),
             derived("").in(OPTIONS, "ownHeap"),
             key("routes", list("a list of up to 250 texts", RoleConf::routes, ","),
                     "Addresses beside the default names: `HOST`, `*.DOMAIN`, `HOST/PREFIX` or `/PREFIX`.")
@@ -213,10 +214,11 @@ public final class RoleKeyTable {
 
             // Queues.
             ofQueue("queue", text("3 to 56 of a-z, 0-9 and single hyphens", QueueConf::name), "name", "The queue that it reads.")
-                    .byDefault("the name of a queue role", QueueConf::defaultName).only(QUEUE_READERS),
+                    .byDefault("the name of a queue role", QueueConf::defaultName).only(QUEUE_READERS)
+                    .since(RoleFeature.several(FormatLevel.ACTORS, "actors with a queue"), RoleKind.ACTOR),
             ofQueue("concurrency", CONCURRENCY, "concurrency", "How many messages or steps one instance handles at once.")
                     .byDefault("16; 64 for a workflow").readIf(role -> !role.is(RoleKind.WORKFLOW))
-                    .only(new KeyScope("queue roles, entities with a `queue`, and workflows",
+                    .only(new KeyScope("queue roles, actors and entities with a `queue`, and workflows",
                             QUEUE_READERS.takes().or(role -> role.is(RoleKind.WORKFLOW)), QUEUE_READERS.problem())),
             ofQueue("max-attempts", count(1, QueueOptions.MAX_ATTEMPTS), "maxAttempts",
                     "After so many failed attempts a message goes to the poison queue.").only(QUEUE_READERS),
@@ -446,7 +448,17 @@ public final class RoleKeyTable {
                     .addedTo(MORE_OPTIONS, "maxSteps", RoleFeature.WEB_ROLES).with(TO_ROLE_HOST),
             key("hold-on-exception", FLAG, "Whether an exception from `run` holds the workflow until other code is deployed.")
                     .addedTo(MORE_OPTIONS, "holdsOnException", FormatLevel.REWIND).with(TO_ROLE_HOST)
-                    .only(kinds("workflows", "is only for kind = workflow", RoleKind.WORKFLOW)));
+                    .only(kinds("workflows", "is only for kind = workflow", RoleKind.WORKFLOW)),
+
+            // Actors and entities.
+            key("actor-system", choice(List.of(false, true), "shared", "own"),
+                    "With `own` each run has a system with the package's Pekko libraries and its `application.conf`.")
+                    .addedTo(MORE_OPTIONS, "ownActorSystem", FormatLevel.ACTORS).with(TO_ROLE_HOST)
+                    .only(BEHAVIORS, new KeyScope("not with `isolation = node`", role -> role.spec().isolation() != Isolation.NODE,
+                            "is not for isolation = node, where the role runs in the node's own system; remove one of them")),
+            key("changed-values", choice(List.of(false, true), "warn", "reject"),
+                    "What happens to an event or a state that would come back changed after a recovery.")
+                    .addedTo(MORE_OPTIONS, "rejectsChangedValues", FormatLevel.ACTORS).with(TO_ROLE_HOST).only(BEHAVIORS));
 
     private static final Map<String, RoleKey<?>> OF_ROLES = ROWS.stream().filter(key -> !key.isAtTop() && !key.has(DERIVED))
             .collect(Collectors.toUnmodifiableMap(RoleKey::name, key -> key));

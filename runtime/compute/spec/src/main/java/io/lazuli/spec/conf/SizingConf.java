@@ -49,7 +49,8 @@ final class SizingConf {
         if (rule.min() > rule.max()) {
             throw role.wrong("scale.min", "must not be more than max, which is " + rule.max() + ", but is " + rule.min());
         }
-        if (rule.isSet() && rule.min() == 0 && role.is(RoleKind.ENTITY, RoleKind.ACTOR)) {
+        boolean onlyCalled = role.is(RoleKind.ENTITY) || (role.is(RoleKind.ACTOR) && !role.has("queue"));
+        if (rule.isSet() && rule.min() == 0 && onlyCalled) {
             throw role.wrong("scale.min", "must be at least 1 for kind = " + role.spec().kind().name().toLowerCase(Locale.ROOT)
                     + ", because a call from another role wakes no instance");
         }

@@ -18,12 +18,15 @@ import java.util.List;
  * @param maxSteps how many steps one instance of a workflow role runs at once; 0 for other kinds
  * @param databases the same for all roles of a version
  * @param holdsOnException whether an exception from the code of a workflow holds it, and does not fail it
+ * @param ownActorSystem whether each run has an actor system of its own, with the package's libraries and settings
+ * @param rejectsChangedValues whether an event or state that would come back changed is rejected, and not stored with a warning
  */
 public record RoleOptions(
         List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
         boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job, QueueOptions queue, EntityOptions entity,
         int maxSteps, WebOptions web, Sizing sizing, List<DatabaseRef> databases, IdentityOptions identity,
-        boolean holdsOnException, NetworkOptions network, VolumeOptions volumes, ImageOptions image) {
+        boolean holdsOnException, NetworkOptions network, VolumeOptions volumes, ImageOptions image, boolean ownActorSystem,
+        boolean rejectsChangedValues) {
 
     /** Of all roles of a package that uses none of this. Nodes of earlier versions can run those. */
     public static final RoleOptions NONE = new RoleOptions(List.of(), "", 0, 0, List.of(), false);
@@ -49,7 +52,7 @@ public record RoleOptions(
             boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job) {
         this(command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate, job,
                 QueueOptions.NONE, EntityOptions.DEFAULT, 0, WebOptions.NONE, Sizing.NONE, List.of(), IdentityOptions.NONE,
-                false, NetworkOptions.NONE, VolumeOptions.NONE, ImageOptions.NONE);
+                false, NetworkOptions.NONE, VolumeOptions.NONE, ImageOptions.NONE, false, false);
     }
 
     public RoleOptions(

@@ -127,6 +127,8 @@ final class ServiceConfPage {
             new Group("Queues", "queue blobs", "See [queue roles](applications/queue-roles.md) and"
                     + " [blob triggers](applications/blob-triggers.md).", StoredSection.QUEUE),
             new Group("Entities", "http", "See [entities](applications/entities.md).", StoredSection.ENTITY),
+            new Group("Actors and entities", "actor-system changed-values",
+                    "See [write a role](applications/write-a-role.md) and [persistence](applications/persistence.md)."),
             new Group("Workflows", "hold-on-exception",
                     "[Workflow roles](applications/workflow-roles.md) also take `concurrency`."));
 
