@@ -9,11 +9,17 @@ import io.lazuli.role.WorkerRole;
 import io.lazuli.role.delivery.Attempts;
 import io.lazuli.role.delivery.Outcome;
 import io.lazuli.role.delivery.QueueOptions;
+import io.lazuli.support.entity.NotBegunException;
 import io.lazuli.testkit.TestQueue.Operation;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** A queue role as a worker. The cloud's own {@link Attempts} decide what becomes of each message. */
 final class QueueHandlers implements WorkerRole {
@@ -43,16 +49,25 @@ final class QueueHandlers implements WorkerRole {
     @Override
     public void run(RoleContext given) throws InterruptedException {
         context.spareThisThread();
+        runUntil(context::stopping);
+    }
+
+    /** Receives until then, and returns when all messages are settled. */
+    void runUntil(BooleanSupplier end) throws InterruptedException {
         synchronized (clock) {
-            while (!context.stopping()) {
-                clock.park(context::stopping,
-                        () -> running.get() < options.concurrency() ? queue.nextVisible(Instant.MAX) : Instant.MAX);
-                if (!context.stopping()) {
+            while (!end.getAsBoolean()) {
+                clock.park(end, () -> running.get() < options.concurrency() ? queue.nextVisible(Instant.MAX) : Instant.MAX);
+                if (!end.getAsBoolean()) {
                     receive();
                 }
             }
         }
-        clock.park(() -> running.get() == 0);
+        clock.park(this::isSettled);
+    }
+
+    /** Whether no handler holds a message. */
+    boolean isSettled() {
+        return running.get() == 0;
     }
 
     @Override
@@ -75,22 +90,31 @@ final class QueueHandlers implements WorkerRole {
 
     private void deliver(Message held) {
         try {
-            Outcome outcome = Attempts.make(options, held, this::handle);
+            List<CompletableFuture<?>> turns = new ArrayList<>();
+            Outcome outcome = Attempts.make(options, held, message -> handle(message, turns::add));
             settle(queue.hide(held, visibility, 0), outcome);
-        } catch (RoleStorageException e) {
+            for (CompletableFuture<?> turn : turns) {
+                context.spareThisThread();
+                clock.park(turn, Long.MAX_VALUE);
+            }
+        } catch (RoleStorageException | InterruptedException e) {
             context.logger().log(Level.WARNING, e.getMessage());
         } finally {
             clock.change(running::decrementAndGet);
         }
     }
 
-    private Outcome handle(RoleMessage message) {
+    /** @param skipped is given {@link NotBegunException#turn} */
+    private Outcome handle(RoleMessage message, Consumer<CompletableFuture<?>> skipped) {
         try {
             role.onMessage(message, context);
             if (context.stopping() && Thread.interrupted()) {
                 throw new InterruptedException("the handler was interrupted");
             }
             return new Outcome.Done();
+        } catch (NotBegunException e) {
+            skipped.accept(e.turn());
+            return new Outcome.Release(Duration.ZERO);
         } catch (Throwable e) {
             context.logger().log(Level.WARNING, "attempt " + message.attempt() + " of message " + message.id() + " failed", e);
             return Attempts.failed(options, message, e, context.stopping());

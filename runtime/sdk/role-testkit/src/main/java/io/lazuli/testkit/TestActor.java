@@ -2,8 +2,10 @@ package io.lazuli.testkit;
 
 import io.lazuli.role.ActorRole;
 import io.lazuli.role.EntityException;
+import io.lazuli.role.QueueRole;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.WorkerRole;
+import io.lazuli.support.entity.ActorFeed;
 import io.lazuli.support.entity.Commands;
 import io.lazuli.support.entity.Mailbox;
 import io.lazuli.support.json.Json;
@@ -15,6 +17,7 @@ import io.lazuli.support.persistence.PersistenceFailures;
 import io.lazuli.support.persistence.PersistenceScope;
 import io.lazuli.support.persistence.PersistenceScopes;
 import io.lazuli.support.persistence.TypeWarnings;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -78,7 +81,12 @@ public final class TestActor<M> extends TestInstance {
         return reply.join();
     }
 
-    WorkerRole running(ActorRole<M> role) {
+    /** @param queue makes the handlers of the role's queue, if it has one */
+    WorkerRole running(ActorRole<M> role, Optional<Function<QueueRole, QueueHandlers>> queue) {
+        Json json = context.node().json;
+        mailbox = new Mailbox(() -> Commands.of(role.getClass()), () -> json, clock::millis);
+        Optional<QueueHandlers> handlers =
+                queue.map(maker -> maker.apply(new ActorFeed(mailbox, json, context.stopped().toCompletableFuture(), clock::park)));
         return new WorkerRole() {
             private ActorRef<End> parent;
 
@@ -91,6 +99,9 @@ public final class TestActor<M> extends TestInstance {
             @Override
             public void run(RoleContext given) throws Exception {
                 try {
+                    if (handlers.isPresent()) {
+                        handlers.get().runUntil(() -> terminated || given.stopping());
+                    }
                     clock.park(() -> terminated || given.stopping());
                     M stop = terminated || context.hasCrashed() ? null : role.stopMessage();
                     if (stop != null) {
@@ -100,7 +111,7 @@ public final class TestActor<M> extends TestInstance {
                 } finally {
                     context.spareThisThread();
                     parent.tell(new End());
-                    clock.park(() -> terminated);
+                    clock.park(() -> terminated && handlers.map(QueueHandlers::isSettled).orElse(true));
                 }
                 if (cause != null) {
                     throw cause instanceof Exception exception ? exception : new ExecutionException(cause);
@@ -111,7 +122,6 @@ public final class TestActor<M> extends TestInstance {
 
     private Behavior<M> persistent(ActorRole<M> role) {
         Json json = context.node().json;
-        mailbox = new Mailbox(() -> Commands.of(role.getClass()), () -> json, clock::millis);
         PersistenceScope scope = new PersistenceScope(request -> context.node().store((JournalRequest) request),
                 CopyRequest.ACTOR, new PayloadCodec(system, () -> json, role, new TypeWarnings(context.logger())),
                 system.executionContext());
@@ -136,8 +146,11 @@ public final class TestActor<M> extends TestInstance {
                 return Behaviors.same();
             }).onSignal(Terminated.class, signal -> {
                 cause = signal instanceof ChildFailed failed ? failed.getCause() : null;
-                mailbox.end(cause == null ? "" : PersistenceFailures.describe(cause));
-                clock.change(() -> terminated = true);
+                // Both at once, or the queue would feed an actor that has ended.
+                clock.change(() -> {
+                    terminated = true;
+                    mailbox.end(cause == null ? "" : PersistenceFailures.describe(cause));
+                });
                 return Behaviors.stopped();
             }).build();
         });

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -99,6 +100,13 @@ final class TestClock implements InstantSource {
 
     void park(BooleanSupplier condition) throws InterruptedException {
         park(condition, () -> Instant.MAX);
+    }
+
+    /** For role code: waits for an event, at most for that time. */
+    void park(CompletableFuture<?> event, long maxMillis) throws InterruptedException {
+        Instant until = after(Duration.ofMillis(maxMillis));
+        event.whenComplete((value, failure) -> change(() -> {}));
+        park(event::isDone, () -> until);
     }
 
     synchronized void settle() {

@@ -64,7 +64,7 @@ public final class TestRole {
         return this;
     }
 
-    /** The queue of a queue role. The default is the role's name. */
+    /** The queue that the role takes. For a queue role the default is its name. */
     public TestRole queue(String queueName) {
         queue = queueName;
         queueNamed = true;
@@ -121,10 +121,11 @@ public final class TestRole {
         return started(web, web.serving(role));
     }
 
-    /** Starts an actor role. */
+    /** Starts an actor role. It takes commands from a queue if {@link #queue} has named one. */
     public <M> TestActor<M> start(ActorRole<M> role) {
         TestActor<M> actor = new TestActor<>(context(Optional.empty()), cloud.actors().system());
-        return started(actor, actor.running(role));
+        return started(actor,
+                actor.running(role, queueNamed ? Optional.of(feed -> handlers(feed, actor.context)) : Optional.empty()));
     }
 
     /**
@@ -157,7 +158,7 @@ public final class TestRole {
         return started(new TestInstance(context(Optional.of(List.of(arguments)))), job);
     }
 
-    private WorkerRole handlers(QueueRole role, TestContext context) {
+    private QueueHandlers handlers(QueueRole role, TestContext context) {
         QueueOptions options = new QueueOptions(
                 queue, concurrency, maxAttempts, base64, retryDelayMillis, QueueOptions.NONE.visibilityTimeoutMillis());
         return new QueueHandlers(role, options.withName(role.queueName(context).orElse(queue)), context);

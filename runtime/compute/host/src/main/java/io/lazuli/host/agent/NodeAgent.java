@@ -359,6 +359,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         answerWhenStopped(
                 jobs.close(Optional.empty(), afterFlush(handOver.replyTo())),
                 spec -> spec.kind() == RoleKind.QUEUE || spec.kind() == RoleKind.WORKFLOW
+                        || (spec.kind() == RoleKind.ACTOR && !spec.options().queue().name().isEmpty())
                         || spec.options().volumes().forbidsOverlap() || (spec.overlaps() && !workload.isSuspended()));
     }
 

@@ -38,6 +38,11 @@ final class ActorCode implements InstanceCode {
     private boolean stopAsked;
     /** Null until the role is loaded. */
     private volatile Mailbox mailbox;
+    private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    /** Completes when the run holds no message of its queue, and takes none. */
+    private final CompletableFuture<Void> settled = new CompletableFuture<>();
+    /** Null unless the queue has ended the run. */
+    private volatile Exception queueFailure;
 
     private ActorCode(
             CodeSpec spec, InstanceContext context, InstanceLog log, CodeEvents events,
@@ -47,6 +52,9 @@ final class ActorCode implements InstanceCode {
         this.log = log;
         this.events = events;
         this.spawner = spawner;
+        if (!takesQueue()) {
+            settled.complete(null);
+        }
     }
 
     /** @param spawner spawns a supervisor in an actor system of this process, some time later */
@@ -61,15 +69,16 @@ final class ActorCode implements InstanceCode {
     @Override
     public void stop() {
         context.stop();
-        // Commands from other roles that are under way are answered first.
+        // Commands from other roles and from the queue that are under way are answered first.
         CompletableFuture<?> drained = mailbox == null || !mailbox.isUsed() ? CompletableFuture.completedFuture(null)
                 : context.node().link().ask(new EntityRequest.Drain()).toCompletableFuture()
                         .orTimeout(spec.stopTimeoutMillis() / 2, TimeUnit.MILLISECONDS);
-        drained.whenComplete((done, failure) -> tellSupervisor(true, RoleActorSupervisor.Command.STOP));
+        CompletableFuture.allOf(drained, settled).whenComplete((done, failure) -> tellSupervisor(true, RoleActorSupervisor.Command.STOP));
     }
 
     @Override
     public void end() {
+        stopReceiving();
         tellSupervisor(true, RoleActorSupervisor.Command.END);
         finish("did not stop in time and was given up", true);
     }
@@ -79,6 +88,7 @@ final class ActorCode implements InstanceCode {
         log.write("INFO", "starting, run " + spec.run());
         try {
             LoadedRole<?> loaded = LoadedRole.load(spec, ActorRole.class);
+            ActorQueue queue = null;
             try {
                 @SuppressWarnings("unchecked")
                 ActorRole<Object> role = (ActorRole<Object>) loaded.role();
@@ -89,13 +99,38 @@ final class ActorCode implements InstanceCode {
                         node.link(), CopyRequest.ACTOR,
                         new PayloadCodec(actor.getSystem(), node::json, role, new TypeWarnings(context.logger())),
                         actor.getExecutionContext()), role.behavior(context)));
+                if (takesQueue()) {
+                    Commands.of(role.getClass());
+                    queue = new ActorQueue(spec, context, mailbox, this);
+                }
                 spawner.accept(RoleActorSupervisor.create(behavior, role.stopMessage(), loaded.loader(), log, new Life(loaded)));
             } catch (Throwable e) {
                 loaded.close();
                 throw e;
             }
+            if (queue != null) {
+                queue.feed(ready, failure -> {
+                    queueFailure = failure;
+                    stopReceiving();
+                    tellSupervisor(true, RoleActorSupervisor.Command.END);
+                });
+            }
         } catch (Throwable e) {
             failed(e);
+        } finally {
+            settled.complete(null);
+        }
+    }
+
+    private boolean takesQueue() {
+        return !spec.codeOptions().getString("queue.name").isEmpty();
+    }
+
+    /** Nobody has planned this end, so the messages that the actor has begun use an attempt. */
+    private void stopReceiving() {
+        if (takesQueue() && !context.stopping()) {
+            context.markHung();
+            context.stop();
         }
     }
 
@@ -143,6 +178,7 @@ final class ActorCode implements InstanceCode {
         public void ready() {
             if (!ended.get() && !context.stopping()) {
                 events.ready();
+                ready.complete(null);
                 serve();
             }
         }
@@ -156,9 +192,14 @@ final class ActorCode implements InstanceCode {
 
         @Override
         public void stopped() {
+            if (queueFailure != null) {
+                failed(queueFailure);
+                return;
+            }
+            String error = context.stopping() ? "" : "the actor stopped by itself";
             afterAnswers("", () -> {
                 close();
-                finish(context.stopping() ? "" : "the actor stopped by itself", false);
+                finish(error, false);
             });
         }
 
@@ -170,15 +211,13 @@ final class ActorCode implements InstanceCode {
             });
         }
 
-        /** The end of the run closes its link, so the last answers have to reach the node before. */
+        /** The end of the run closes its link, so the last answers have to reach the node and the queue before. */
         private void afterAnswers(String error, Runnable end) {
             boolean used = mailbox.isUsed();
+            stopReceiving();
             mailbox.end(error);
-            if (used) {
-                context.node().link().ask(new EntityRequest.Drain()).whenComplete((done, failure) -> end.run());
-            } else {
-                end.run();
-            }
+            settled.thenCompose(done -> used ? context.node().link().ask(new EntityRequest.Drain())
+                    : CompletableFuture.completedFuture(null)).whenComplete((done, failure) -> end.run());
         }
 
         private void close() {

@@ -8,6 +8,7 @@ import io.lazuli.role.RoleStorageException;
 import io.lazuli.role.delivery.Attempts;
 import io.lazuli.role.delivery.Outcome;
 import io.lazuli.role.delivery.QueueOptions;
+import io.lazuli.support.entity.NotBegunException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,8 @@ final class Delivery {
     private boolean queueDeleted;
     private CompletableFuture<Void> renewal = CompletableFuture.completedFuture(null);
     private String renewalProblem = "no answer";
+    /** Of the handler's thread. See {@link NotBegunException#turn}. */
+    private CompletableFuture<?> turn = CompletableFuture.completedFuture(null);
 
     /** @param deleter deletes as {@link MessageSource#delete} does */
     Delivery(Setup setup, Message received, long askedNanos, Predicate<Message> deleter) {
@@ -57,6 +60,7 @@ final class Delivery {
 
     void run() {
         settle(Attempts.make(setup.options(), held, this::handle));
+        turn.join();
     }
 
     void settle(Outcome outcome) {
@@ -127,6 +131,10 @@ final class Delivery {
         lastRenewal.join();
         if (failure == null) {
             return new Outcome.Done();
+        }
+        if (failure instanceof NotBegunException skipped) {
+            turn = skipped.turn();
+            return new Outcome.Release(Duration.ZERO);
         }
         if (blameless) {
             log(Level.INFO, "is given back unfinished", failure);

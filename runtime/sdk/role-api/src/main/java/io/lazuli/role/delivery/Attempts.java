@@ -57,8 +57,13 @@ public final class Attempts {
                 Duration.ofSeconds(Math.ceilDiv(Math.min(delayMillis, QueueOptions.MAX_RETRY_DELAY_MILLIS), 1_000)));
     }
 
-    /** Tools break Base64 into lines, and .NET's writers can begin a text with a byte order mark. */
-    private static String decode(String encoded) throws CharacterCodingException {
+    /**
+     * The text of a message in Base64. Tools break that into lines, and .NET's writers can begin a text with a byte order mark.
+     *
+     * @throws IllegalArgumentException if it is not Base64
+     * @throws CharacterCodingException if its bytes are not UTF-8
+     */
+    public static String decode(String encoded) throws CharacterCodingException {
         byte[] bytes = Base64.getDecoder().decode(WHITE_SPACE.matcher(encoded).replaceAll(""));
         String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         return text.startsWith("\uFEFF") ? text.substring(1) : text;

@@ -21,6 +21,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -37,7 +38,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Hands commands from outside to one actor, each when the one before is handled and stored. So it is known which command has
- * failed, which were never begun, and when one without an answer is done. The node bounds the commands.
+ * failed, which were never begun, and when one without an answer is done. The node and the receiver of a queue
+ * bound the commands.
  */
 public final class Mailbox implements Endpoint {
 
@@ -46,7 +48,12 @@ public final class Mailbox implements Endpoint {
 
     private enum Wake { WAKE }
 
-    private record Command(byte[] json, long deadlineMillis, CompletableFuture<Reply> reply) {}
+    /** @param claimed null unless it is a message of the actor's queue; see {@link #offer} */
+    private record Command(byte[] json, long deadlineMillis, CompletableFuture<Reply> reply, AtomicBoolean claimed) {
+        boolean isQueued() {
+            return claimed != null;
+        }
+    }
 
     private final Supplier<Commands> commands;
     private final Supplier<Json> json;
@@ -112,8 +119,20 @@ public final class Mailbox implements Endpoint {
     }
 
     private CompletionStage<Reply> deliver(CopyRequest.Deliver delivery) {
-        Command command =
-                new Command(delivery.command(), nowMillis.getAsLong() + delivery.timeoutMillis(), new CompletableFuture<>());
+        long deadlineMillis = nowMillis.getAsLong() + delivery.timeoutMillis();
+        return add(new Command(delivery.command(), deadlineMillis, new CompletableFuture<>(), null));
+    }
+
+    /**
+     * Adds a message of the actor's queue. Its answer may take {@link EntityLimits#MAX_TIMEOUT} from its begin, and has no body.
+     *
+     * @param claimed is set when the command is begun. If the caller sets it first, the command is skipped at its turn
+     */
+    CompletableFuture<Reply> offer(byte[] command, AtomicBoolean claimed) {
+        return add(new Command(command, Long.MAX_VALUE, new CompletableFuture<>(), claimed));
+    }
+
+    private CompletableFuture<Reply> add(Command command) {
         synchronized (this) {
             if (ended) {
                 return CompletableFuture.completedFuture(new Reply.Skipped());
@@ -237,6 +256,8 @@ public final class Mailbox implements Endpoint {
         private final Readiness readiness = new Readiness();
         private final boolean mustRecover;
         private String recoveryError = "the log of its role host says why";
+        /** What the targets of this interceptor lead to. */
+        private Behavior<Object> behavior;
 
         Feeder(boolean mustRecover) {
             super(Object.class);
@@ -257,6 +278,7 @@ public final class Mailbox implements Endpoint {
                 recoveryError = PersistenceFailures.ofRecovery(message).orElse(recoveryError);
                 return observe(context, target.apply(context, message));
             }
+            Command taken;
             synchronized (Mailbox.this) {
                 woken = false;
                 if (abortedBecause != null || (readiness.isReady() && passivating && waiting.isEmpty())) {
@@ -265,12 +287,21 @@ public final class Mailbox implements Endpoint {
                 if (!readiness.isReady() || waiting.isEmpty() || heldBytes > MAX_HELD_BYTES) {
                     return Behaviors.same();
                 }
-                current = waiting.remove();
-                begunAny = true;
-                open.add(current);
+                taken = waiting.remove();
+                if (!taken.isQueued() || taken.claimed().compareAndSet(false, true)) {
+                    current = taken;
+                    begunAny = true;
+                    open.add(current);
+                }
             }
-            Behavior<Object> next =
-                    read(context.asJava(), current).map(command -> target.apply(context, command)).orElseGet(Behaviors::same);
+            if (current == null) {
+                taken.reply().complete(new Reply.Skipped());
+                wake();
+                return Behaviors.same();
+            }
+            Behavior<Object> next = read(context.asJava(), current)
+                    .map(command -> taken.isQueued() ? handleQueued(context, command) : target.apply(context, command))
+                    .orElseGet(Behaviors::same);
             if (Behavior.isUnhandled(next)) {
                 answer(current, Result.failed(Reason.FAILED, "the behavior does not handle this command"));
             }
@@ -283,9 +314,18 @@ public final class Mailbox implements Endpoint {
             return signal instanceof PostStop ? next : observe(context, next);
         }
 
+        /** A message must come again if its handler throws, also if the role's own supervisor catches that. */
+        private Behavior<Object> handleQueued(TypedActorContext<Object> context, Object command) {
+            FailureProbe probe = new FailureProbe();
+            Behavior<Object> next = Behavior.interpretMessage(probe.within(behavior), context, command);
+            probe.failure().ifPresent(thrown -> answer(current, Result.failed(Reason.FAILED, PersistenceFailures.describe(thrown))));
+            return next;
+        }
+
         /** Empty if it is answered instead. */
         private Optional<Object> read(ActorContext<Object> context, Command command) {
-            long leftMillis = command.deadlineMillis() - nowMillis.getAsLong();
+            long leftMillis =
+                    command.isQueued() ? EntityLimits.MAX_TIMEOUT.toMillis() : command.deadlineMillis() - nowMillis.getAsLong();
             if (leftMillis <= 0) {
                 answer(command, Result.TIMED_OUT);
                 return Optional.empty();
@@ -308,7 +348,8 @@ public final class Mailbox implements Endpoint {
                 replyTo.set(temporary);
                 return Wake.WAKE;
             }, Duration.ofMillis(timeoutMillis), context.getSystem().scheduler()).whenCompleteAsync(
-                    (value, failure) -> answer(command, failure == null ? way.write(value, json.get()) : Result.TIMED_OUT),
+                    (value, failure) -> answer(command, failure != null ? Result.TIMED_OUT
+                            : command.isQueued() ? ReplyTo.refusal(value).orElse(Result.HANDLED) : way.write(value, json.get())),
                     Runnable::run);
             return replyTo.get();
         }
@@ -320,7 +361,9 @@ public final class Mailbox implements Endpoint {
                 return started;
             }
             boolean recovering = current == null && !readiness.isReady();
-            if (started != Behaviors.same() && !Behavior.isUnhandled(started) && readiness.observe(started)) {
+            boolean changed = started != Behaviors.same() && !Behavior.isUnhandled(started);
+            behavior = changed ? started : behavior;
+            if (changed && readiness.observe(started)) {
                 answer(current, Result.failed(Reason.FAILED, "the behavior was restarted by its supervisor"));
                 if (recovering && mustRecover) {
                     abort("the recovery has failed: " + recoveryError);

@@ -4,8 +4,10 @@ import io.lazuli.role.EntityException.Reason;
 import io.lazuli.role.QueueRole;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.RoleMessage;
+import io.lazuli.role.delivery.Attempts;
 import io.lazuli.support.json.Json;
 import io.lazuli.support.link.Reply;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -19,7 +21,13 @@ public record QueueFeed(EntityClient client, Json json) implements QueueRole {
     @Override
     public void onMessage(RoleMessage message, RoleContext context) {
         byte[] command = message.text().getBytes(StandardCharsets.UTF_8);
-        Object key = json.read(command, Object.class) instanceof Map<?, ?> object ? object.get("key") : null;
+        Object key;
+        try {
+            key = json.read(command, Object.class) instanceof Map<?, ?> object ? object.get("key") : null;
+        } catch (IllegalArgumentException e) {
+            refuseBase64(message, json);
+            throw e;
+        }
         if (!(key instanceof String || key instanceof Integer || key instanceof Long)) {
             throw new IllegalArgumentException("a message for an entity is a JSON object with \"key\" and \"type\"");
         }
@@ -30,5 +38,15 @@ public record QueueFeed(EntityClient client, Json json) implements QueueRole {
         } else {
             result.orThrow();
         }
+    }
+
+    /** Names the cause if a message that is no command is Base64 of JSON. Many words are Base64 too, so it is never decoded. */
+    static void refuseBase64(RoleMessage message, Json json) {
+        try {
+            json.read(Attempts.decode(message.text()).getBytes(StandardCharsets.UTF_8), Object.class);
+        } catch (IllegalArgumentException | CharacterCodingException otherCause) {
+            return;
+        }
+        throw new IllegalArgumentException("the message is Base64 of JSON; send the JSON itself, or set encoding = base64");
     }
 }

@@ -48,9 +48,17 @@ record ReplyTo(Field field, boolean withStatus, Type valueType) {
         }
     }
 
+    /** Empty unless the answer is an error reply. */
+    static Optional<Reply.Result> refusal(Object answer) {
+        return answer instanceof StatusReply<?> status && status.isError()
+                ? Optional.of(Reply.Result.failed(Reason.REFUSED, RequestException.messageOf(status.getError())))
+                : Optional.empty();
+    }
+
     Reply.Result write(Object answer, Json json) {
-        if (answer instanceof StatusReply<?> status && status.isError()) {
-            return Reply.Result.failed(Reason.REFUSED, RequestException.messageOf(status.getError()));
+        Optional<Reply.Result> refusal = refusal(answer);
+        if (refusal.isPresent()) {
+            return refusal.get();
         }
         try {
             Object value = answer instanceof StatusReply<?> status ? status.getValue() : answer;
