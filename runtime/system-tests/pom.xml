@@ -45,6 +45,7 @@
     <spring-jakarta.version>6.2.11</spring-jakarta.version>
     <spring-boot.version>3.5.16</spring-boot.version>
     <flyway.version>11.7.2</flyway.version>
+    <pekko-http.version>1.2.0</pekko-http.version>
     <jersey.version>3.1.11</jersey.version>
   </properties>
 
@@ -109,6 +110,9 @@
               <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
               <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
               <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-http-core_${scala.binary.version}</artifactId><version>${pekko-http.version}</version><outputDirectory>${lazuli.war-libraries}/pekko</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.apache.pekko</groupId><artifactId>pekko-parsing_${scala.binary.version}</artifactId><version>${pekko-http.version}</version><outputDirectory>${lazuli.war-libraries}/pekko</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.parboiled</groupId><artifactId>parboiled_${scala.binary.version}</artifactId><version>2.5.1</version><outputDirectory>${lazuli.war-libraries}/pekko</outputDirectory></artifactItem>
             </artifactItems>
           </configuration>
         </execution></executions>

@@ -6,6 +6,10 @@ import org.apache.pekko.actor.typed.Behavior;
  * A role whose instances are actors: each instance is one actor with this behavior, supervised by the cloud. It is Ready
  * when its setup has returned. An actor that fails, or stops without being asked to, is recycled: {@link #behavior} is called
  * anew after a back-off, on a new object in a class loader of its own.
+ *
+ * <p>With the key {@code queue} each message of that queue is a command in JSON. It is deleted at the command's answer, which may
+ * take 5 min, or without an {@code ActorRef} when the behavior has returned and stored its events. An error reply or an exception
+ * is a failed attempt.
  */
 public non-sealed interface ActorRole<M> extends Role {
 

@@ -32,11 +32,16 @@ final class QueueRoleTrial {
     QueueRoleTrial(Cloud cloud, Path files) {
         this.cloud = cloud;
         this.files = files;
+        this.queue = queueOf(cloud, NAME);
+    }
+
+    /** Its calls go on at another node when one has died. */
+    static RoleQueue queueOf(Cloud cloud, String name) {
         List<URI> endpoints =
                 cloud.nodeIds().stream().map(node -> URI.create(cloud.queueEndpoint(node) + "/" + Cloud.ACCOUNT)).toList();
-        this.queue = new QueueClient(
+        return new QueueClient(
                 new StorageAccess("", endpoints, Cloud.ACCOUNT, Cloud.ACCOUNT_KEY),
-                new QueueSettings(120_000, 50, 1_000, 60_000)).queue(NAME, new CompletableFuture<>());
+                new QueueSettings(120_000, 50, 1_000, 60_000)).queue(name, new CompletableFuture<>());
     }
 
     void deploy(String keys) throws IOException {

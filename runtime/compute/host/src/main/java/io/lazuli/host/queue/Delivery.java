@@ -134,6 +134,7 @@ final class Delivery {
         }
         if (failure instanceof NotBegunException skipped) {
             turn = skipped.turn();
+            log(Level.INFO, "is given back, because the actor has not begun it", null);
             return new Outcome.Release(Duration.ZERO);
         }
         if (blameless) {

@@ -75,7 +75,7 @@ final class ServiceConfPage {
             | `web` | [It answers HTTP](../applications/web-roles.md). | `WebRole`, `HttpHandler`, program, image, WAR or site |
             | `worker` | [It runs a loop](../applications/write-a-role.md). | `WorkerRole`, program or image |
             | `job` | [It runs and ends](../applications/jobs.md). | `WorkerRole`, program or image |
-            | `actor` | It gives a Pekko `Behavior`. | `ActorRole` |
+            | `actor` | [It gives a Pekko `Behavior`](applications/actors.md). | `ActorRole` |
             | `queue` | [It has one method for each message](../applications/queue-roles.md). | `QueueRole` |
             | `entity` | [It has one actor for each key](../applications/entities.md). | `EntityRole` |
             | `workflow` | [It survives crashes and long waits](../applications/workflow-roles.md). | `WorkflowRole` |
@@ -128,7 +128,7 @@ final class ServiceConfPage {
                     + " [blob triggers](applications/blob-triggers.md).", StoredSection.QUEUE),
             new Group("Entities", "http", "See [entities](applications/entities.md).", StoredSection.ENTITY),
             new Group("Actors and entities", "actor-system changed-values",
-                    "See [write a role](applications/write-a-role.md) and [persistence](applications/persistence.md)."),
+                    "See [actor roles](applications/actors.md) and [persistence](applications/persistence.md)."),
             new Group("Workflows", "hold-on-exception",
                     "[Workflow roles](applications/workflow-roles.md) also take `concurrency`."));
 
