@@ -75,7 +75,7 @@ final class ServiceConfPage {
             | `web` | [It answers HTTP](../applications/web-roles.md). | `WebRole`, `HttpHandler`, program, image, WAR or site |
             | `worker` | [It runs a loop](../applications/write-a-role.md). | `WorkerRole`, program or image |
             | `job` | [It runs and ends](../applications/jobs.md). | `WorkerRole`, program or image |
-            | `actor` | [It gives a Pekko `Behavior`](applications/actors.md). | `ActorRole` |
+            | `actor` | [It gives a Pekko `Behavior`](../applications/actors.md). | `ActorRole` |
             | `queue` | [It has one method for each message](../applications/queue-roles.md). | `QueueRole` |
             | `entity` | [It has one actor for each key](../applications/entities.md). | `EntityRole` |
             | `workflow` | [It survives crashes and long waits](../applications/workflow-roles.md). | `WorkflowRole` |
