@@ -413,6 +413,19 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'lazuli_troubles{kind="blocked", job="lazuli", deployment="shop", role="cart"}'
+        values: _x10 1+0x40 stale
+    alert_rule_test:
+      - {alertname: LazuliKeysBlocked, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliKeysBlocked
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, deployment: "shop", role: "cart"}
+            exp_annotations: {summary: "Keys of shop/cart block their threads. See 'lazuli status'."}
+      - {alertname: LazuliKeysBlocked, eval_time: 52m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
       - series: 'lazuli_troubles{kind="scaling", job="lazuli", deployment="shop", role="mail"}'
         values: _x10 31+0x40 stale
     alert_rule_test:

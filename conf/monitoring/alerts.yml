@@ -258,6 +258,13 @@ groups:
         annotations:
           summary: "The job {{ $labels.deployment }}/{{ $labels.role }} is over an hour behind its schedule. See 'lazuli jobs'."
 
+      - alert: LazuliKeysBlocked
+        expr: max by (job, deployment, role) (lazuli_troubles{kind="blocked"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Keys of {{ $labels.deployment }}/{{ $labels.role }} block their threads. See 'lazuli status'."
+
       - alert: LazuliScalingHindered
         expr: max by (job, deployment, role) (lazuli_troubles{kind="scaling"}) > 0
         for: 5m

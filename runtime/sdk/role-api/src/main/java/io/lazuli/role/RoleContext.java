@@ -95,6 +95,9 @@ public interface RoleContext {
      * Tells the cloud that this instance makes progress. If the role has {@code heartbeat} in {@code service.conf}, an
      * instance that is Ready and does not call this for so long is recycled. Without that key the call has no effect.
      * It only sets a flag, so it may be called for every piece of work.
+     *
+     * <p>An entity role need not call it: it is recycled when one call of a key holds its thread for so long. A heartbeat on that
+     * thread restarts this time, and one on any other thread has no effect.
      */
     default void heartbeat() {}
 

@@ -11,10 +11,12 @@ import io.lazuli.testing.Cloud;
 import io.lazuli.testing.process.Clouds;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -42,6 +44,17 @@ class EntityIT {
             roles.greeter { kind = actor, class = "%1$s$Greeter", instances = 2, isolation = node }
             roles.sender { kind = worker, class = "%1$s$Sender", instances = 0, isolation = node }
             """;
+    private static final String BLOCKING_SERVICE = """
+            name = blocking
+            roles.hosted {
+              kind = entity, class = "%1$s", heartbeat = 2 s, stop-timeout = 2 s, settings.released = "%2$s"
+              queue = hosted, max-attempts = 1
+            }
+            roles.inside {
+              kind = entity, class = "%1$s", heartbeat = 2 s, stop-timeout = 2 s, settings.released = "%2$s"
+              queue = inside, max-attempts = 1, isolation = node, writes = pipelined
+            }
+            """;
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final LedgerTraffic traffic = new LedgerTraffic();
@@ -57,6 +70,7 @@ class EntityIT {
             cloud.command("deploy", shop(ISOLATION_IN_PLANNED_CHANGES, "one-by-one").without(LedgerRole.Novelty.class)
                     .write(files.resolve("one.jar")));
             reachInEveryWay();
+            recycleBlockedInstances(files);
             moveWithoutLossOrDisorder();
             updateBeyondReturn(shop(ISOLATION_IN_PLANNED_CHANGES, "pipelined").write(files.resolve("two.jar")));
             if (!LongForm.isOn()) {
@@ -94,6 +108,26 @@ class EntityIT {
         assertTrue(cloud.command("entities", "shop/ledger", "--key", "queued").text().strip().endsWith("[8]"));
         assertEquals("\"shop/greeter/1\"",
                 cloud.command("ask", "shop/ledger/a", "{\"type\": \"Relay\", \"index\": 1}", "--timeout", "25").text().strip());
+    }
+
+    /** The keys ignore the interrupt. In a node they take all threads that its roles share. */
+    private void recycleBlockedInstances(Path files) throws IOException {
+        Path released = files.resolve("released");
+        cloud.command("deploy", TestPackage.of(BLOCKING_SERVICE.formatted(BlockingRole.class.getName(), released),
+                BlockingRole.class).write(files.resolve("blocking.jar")));
+        try {
+            for (String role : List.of("hosted", "inside")) {
+                cloud.command("queue", "put", role, "{\"key\": \"first\", \"type\": \"Block\", \"others\": 20}");
+                Await.until(role + " is recycled", () -> cloud.command("ps", "blocking").text()
+                        .matches("(?s).*blocking/" + role + "/0 +Ready [^\n]*exceeded 'heartbeat' \\(2 s\\): blocked keys: '.*"));
+                Await.until("the blocked key answers again",
+                        () -> cloud.run("ask", "blocking/" + role + "/first", "{\"type\": \"Ping\"}").status() == 0);
+                assertTrue(cloud.command("logs", "blocking/" + role + "/0", "--tail", "5000").text().contains("awaitRelease"));
+            }
+        } finally {
+            Files.createFile(released);
+        }
+        cloud.command("rm", "blocking", "--yes");
     }
 
     private void moveWithoutLossOrDisorder() throws InterruptedException {

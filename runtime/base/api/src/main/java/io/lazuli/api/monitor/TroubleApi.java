@@ -27,7 +27,7 @@ public final class TroubleApi {
 
     /** The gravest comes first. */
     public enum Kind {
-        DATABASE, VOLUME, INSTANCES, JOB, POISON, UPDATE, SCHEDULE, BACKLOG, WORKFLOWS, SCALING, REPORT, BUILD, STRANDED;
+        DATABASE, VOLUME, INSTANCES, BLOCKED, JOB, POISON, UPDATE, SCHEDULE, BACKLOG, WORKFLOWS, SCALING, REPORT, BUILD, STRANDED;
 
         public boolean isOf(Trouble trouble) {
             return name().equalsIgnoreCase(trouble.kind());

@@ -7,6 +7,7 @@ import io.lazuli.host.FilledDisk;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.service.identity.LivingDeployments;
 import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.instance.InstanceStatus;
 import io.lazuli.spec.instance.Tenancy;
 import io.lazuli.spec.role.ImageOptions;
 import io.lazuli.spec.role.NetworkOptions;
@@ -301,6 +302,11 @@ public interface FabricService {
         /** Whether it is Pending because the nodes are full. */
         public boolean lacksRoom() {
             return phase == InstancePhase.PENDING && (lastError.startsWith(NO_ROOM) || lastError.startsWith(NO_PLACE));
+        }
+
+        /** Whether it is Ready, but keys of its entity role block their threads. */
+        public boolean hasBlockedKeys() {
+            return phase == InstancePhase.READY && lastError.startsWith(InstanceStatus.BLOCKED_KEYS);
         }
 
         public InstanceInfo ofVersion(int number, boolean isStaged) {

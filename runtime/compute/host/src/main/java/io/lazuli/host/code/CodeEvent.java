@@ -15,6 +15,9 @@ public sealed interface CodeEvent {
     /** A part of it has failed, and the rest goes on. */
     record Problem(long run, String error) implements CodeEvent {}
 
+    /** See {@link CodeEvents#blocked}. */
+    record Blocked(long run, String keys) implements CodeEvent {}
+
     /** It has given no heartbeat for as long as its role allows. */
     record Hung(long run) implements CodeEvent {}
 

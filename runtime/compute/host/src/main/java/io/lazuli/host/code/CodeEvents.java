@@ -8,6 +8,9 @@ public interface CodeEvents {
     /** A part of it has failed, and the rest goes on. */
     void problem(String error);
 
+    /** The keys of an entity role that block their threads have changed. @param keys a short list, empty if none does */
+    void blocked(String keys);
+
     /** It has given no heartbeat for as long as its role allows. */
     void hung();
 

@@ -8,6 +8,7 @@ import io.lazuli.role.WorkerRole;
 import io.lazuli.role.WorkflowRole;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.StorageAccess;
+import io.lazuli.spec.role.RoleKind;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -35,7 +36,9 @@ public final class CodeRunner {
         QueueClient queues = spec.grant().storage().map(this::queuesOf).orElse(ownQueues);
         InstanceContext context = new InstanceContext(spec, peers, new InstanceLogger(spec.key().toString(), log), queues);
         long heartbeatMillis = spec.codeOptions().getLong("heartbeatTimeoutMillis");
-        CodeEvents watched = heartbeatMillis > 0 ? new HeartbeatWatch(heartbeatMillis, context, events) : events;
+        // An entity role watches each call of its keys instead.
+        CodeEvents watched = heartbeatMillis > 0 && spec.kind() != RoleKind.ENTITY
+                ? new HeartbeatWatch(heartbeatMillis, context, events) : events;
         return switch (spec.kind()) {
             case WORKER, JOB -> WorkerCode.start(spec, context, log, watched, WorkerRole.class::cast);
             case WEB -> WorkerCode.start(spec, context, log, watched, role -> new WebWorker(spec, (HttpHandler) role, log));

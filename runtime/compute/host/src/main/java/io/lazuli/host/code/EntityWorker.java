@@ -43,14 +43,18 @@ final class EntityWorker implements WorkerRole {
     static InstanceCode start(
             CodeSpec spec, InstanceContext context, InstanceLog log, CodeEvents events, QueueClient queues,
             Consumer<Behavior<RoleActorSupervisor.Command>> spawner) {
+        KeyCalls calls = new KeyCalls();
+        context.sendHeartbeatsTo(calls);
+        CodeEvents watched = new BlockedKeyWatch(
+                calls, spec.codeOptions().getLong("heartbeatTimeoutMillis"), log, context::markHung, events).start();
         CompletableFuture<InstanceCode> code = new CompletableFuture<>();
-        code.complete(WorkerCode.start(spec, context, log, events, role -> {
+        code.complete(WorkerCode.start(spec, context, log, watched, role -> {
             Class<?> type = role.getClass();
             NodeAccess node = context.node();
             EntityWorker worker = new EntityWorker(context, new EntityHost(new EntityHost.Needs(
                     () -> newRole(type), Commands.of(type), node.json(), context, node.link(),
                     behavior -> RoleActorSupervisor.scoped(behavior, type.getClassLoader(), log, () -> {}),
-                    new Problems(events), NodeAccess::nowMillis, spec.codeOptions().getBoolean("entity.pipelined"))),
+                    new Problems(events), NodeAccess::nowMillis, spec.codeOptions().getBoolean("entity.pipelined")), calls),
                     spawner, code);
             List<String> http = spec.codeOptions().getStringList("entity.httpCommands");
             if (!http.isEmpty()) {

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class HeartbeatWatch implements CodeEvents {
 
     /** A platform thread, because code that hangs in a loop may hold every carrier of the virtual ones. */
-    private static final ScheduledExecutorService TIMER = Executors.newSingleThreadScheduledExecutor(
+    static final ScheduledExecutorService TIMER = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("role-heartbeats").inheritInheritableThreadLocals(false).factory());
 
     private final InstanceContext context;
@@ -43,6 +43,11 @@ final class HeartbeatWatch implements CodeEvents {
     @Override
     public void problem(String error) {
         events.problem(error);
+    }
+
+    @Override
+    public void blocked(String keys) {
+        events.blocked(keys);
     }
 
     @Override

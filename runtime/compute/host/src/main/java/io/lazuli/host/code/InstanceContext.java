@@ -43,6 +43,8 @@ final class InstanceContext implements RoleContext {
     private final QueueClient queues;
     private final CodePlace place;
     private final AtomicBoolean heartbeat = new AtomicBoolean();
+    /** Null unless the role is an entity role. */
+    private volatile KeyCalls keyCalls;
     private volatile boolean hung;
     /** Set before the role gets this context. */
     private volatile NodeAccess node;
@@ -182,7 +184,9 @@ final class InstanceContext implements RoleContext {
 
     @Override
     public void heartbeat() {
-        if (!heartbeat.get()) {
+        if (keyCalls != null) {
+            keyCalls.heartbeat();
+        } else if (!heartbeat.get()) {
             heartbeat.set(true);
         }
     }
@@ -201,6 +205,11 @@ final class InstanceContext implements RoleContext {
         // Within its own deployment the URL tells whether the caller is staged.
         String other = deployment.equals(deployment()) ? "" : "../" + InstanceKey.checkedName(deployment) + "/";
         return place.rolesUrl().resolve(other + InstanceKey.checkedName(role) + "/");
+    }
+
+    /** A heartbeat then counts only for the call that gives it. So neither the queue's receiver nor another key hides a hang. */
+    void sendHeartbeatsTo(KeyCalls calls) {
+        keyCalls = calls;
     }
 
     void markHung() {

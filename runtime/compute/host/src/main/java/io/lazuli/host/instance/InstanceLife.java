@@ -3,6 +3,7 @@ package io.lazuli.host.instance;
 import io.lazuli.host.HostSettings.RestartSettings;
 import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.instance.InstanceStatus;
 import java.util.List;
 
 /**
@@ -64,6 +65,8 @@ public final class InstanceLife {
     private int quickEnds;
     private int failures;
     private String lastError = "";
+    /** Of the current run. It is shown in the place of the last error while it lasts. */
+    private String blockage = "";
 
     public InstanceLife(RestartSettings settings, long nowMillis) {
         this.settings = settings;
@@ -100,6 +103,13 @@ public final class InstanceLife {
     public void note(long run, String error) {
         if (isWanted(run)) {
             lastError = oneLine(error);
+        }
+    }
+
+    /** The run stays Ready, so that no update or drain waits for it. @param keys empty when all have gone on */
+    public void blocked(long run, String keys) {
+        if (isCurrent(run)) {
+            blockage = keys.isEmpty() ? "" : oneLine(InstanceStatus.BLOCKED_KEYS + keys);
         }
     }
 
@@ -164,6 +174,7 @@ public final class InstanceLife {
         run++;
         codeRuns = true;
         ready = false;
+        blockage = "";
         crashedAtWork = false;
         if (state == InstanceState.CYCLING) {
             enter(InstanceState.STARTING, nowMillis);
@@ -214,7 +225,15 @@ public final class InstanceLife {
 
     /** One line, empty if there was none. */
     public String lastError() {
+        if (codeRuns && !recycling && !blockage.isEmpty()) {
+            return blockage;
+        }
         return startProblem.isEmpty() ? lastError : startProblem;
+    }
+
+    /** Names the keys that block their threads. It is empty if none does. */
+    String blockage() {
+        return blockage;
     }
 
     /** The number of the newest run. */

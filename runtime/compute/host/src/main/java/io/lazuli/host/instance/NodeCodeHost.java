@@ -39,6 +39,11 @@ final class NodeCodeHost implements CodeHost {
             }
 
             @Override
+            public void blocked(String keys) {
+                events.accept(new CodeEvent.Blocked(code.run(), keys));
+            }
+
+            @Override
             public void hung() {
                 events.accept(new CodeEvent.Hung(code.run()));
             }

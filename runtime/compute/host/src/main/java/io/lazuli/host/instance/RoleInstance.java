@@ -313,7 +313,11 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                 yield List.of();
             }
             case CodeEvent.Ready ready -> judge(ready.run(), RunHealth::codeReady, nowMillis);
-            case CodeEvent.Hung hung -> judge(hung.run(), RunHealth::hung, nowMillis);
+            case CodeEvent.Hung hung -> judge(hung.run(), run -> run.hung(life.blockage()), nowMillis);
+            case CodeEvent.Blocked blocked -> {
+                life.blocked(blocked.run(), errorMask.apply(blocked.keys()));
+                yield List.of();
+            }
             case CodeEvent.Problem problem -> {
                 life.note(problem.run(), errorMask.apply(problem.error()));
                 yield List.of();

@@ -119,9 +119,10 @@ final class RunHealth {
         return List.of(nextCheck());
     }
 
-    List<Verdict> hung() {
-        return List.of(new Verdict.Recycle(
-                "exceeded 'heartbeat' (" + text(options.heartbeatTimeoutMillis()) + "): it has not called heartbeat()"));
+    /** @param blockage names the keys of an entity role that have caused it; empty for other kinds */
+    List<Verdict> hung(String blockage) {
+        return List.of(new Verdict.Recycle("exceeded 'heartbeat' (" + text(options.heartbeatTimeoutMillis()) + "): "
+                + (blockage.isEmpty() ? "it has not called heartbeat()" : blockage)));
     }
 
     static String text(long millis) {

@@ -281,6 +281,11 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
                     hosted.get(problem.key()).replyTo().tell(new CodeEvent.Problem(problem.run(), shown(problem.error())));
                 }
             }
+            case RoleHostMessage.CodeBlocked blocked -> {
+                if (hosts(blocked.key(), blocked.run())) {
+                    hosted.get(blocked.key()).replyTo().tell(new CodeEvent.Blocked(blocked.run(), shown(blocked.keys())));
+                }
+            }
             case RoleHostMessage.CodeReady ready -> {
                 if (hosts(ready.key(), ready.run())) {
                     hosted.get(ready.key()).replyTo().tell(new CodeEvent.Ready(ready.run()));

@@ -80,6 +80,10 @@ final class RoleHostLine {
                 instance(json, problem.key(), problem.run());
                 json.put("error", problem.error());
             }
+            case RoleHostMessage.CodeBlocked blocked -> {
+                instance(json, blocked.key(), blocked.run());
+                json.put("keys", blocked.keys());
+            }
             case CodeEnded ended -> {
                 instance(json, ended.key(), ended.run());
                 json.put("error", ended.error());
@@ -128,6 +132,7 @@ final class RoleHostLine {
             case "CodeReady" -> new CodeReady(key(json), json.getLong("run"));
             case "CodeHung" -> new CodeHung(key(json), json.getLong("run"));
             case "CodeProblem" -> new RoleHostMessage.CodeProblem(key(json), json.getLong("run"), json.getString("error"));
+            case "CodeBlocked" -> new RoleHostMessage.CodeBlocked(key(json), json.getLong("run"), json.getString("keys"));
             case "CodeEnded" -> new CodeEnded(
                     key(json), json.getLong("run"), json.getString("error"), json.getBoolean("givenUp"),
                     json.getInt("exitCode"));

@@ -123,6 +123,11 @@ public final class RoleHostMain {
             }
 
             @Override
+            public void blocked(String keys) {
+                tell(new RoleHostMessage.CodeBlocked(spec.key(), spec.run(), keys));
+            }
+
+            @Override
             public void hung() {
                 tell(new CodeHung(spec.key(), spec.run()));
             }

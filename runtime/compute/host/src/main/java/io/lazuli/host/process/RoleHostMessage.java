@@ -65,6 +65,8 @@ sealed interface RoleHostMessage {
 
     record CodeProblem(InstanceKey key, long run, String error) implements FromRoleHost {}
 
+    record CodeBlocked(InstanceKey key, long run, String keys) implements FromRoleHost {}
+
     record CodeHung(InstanceKey key, long run) implements FromRoleHost {}
 
     /** @param error empty if it was asked to stop @param givenUp whether it may run on until the role host ends */

@@ -40,6 +40,29 @@ class InstanceLifeTest {
     }
 
     @Test
+    void blockedKeysHideTheLastErrorOnlyWhileTheyBlockAndTheInstanceStaysReady() {
+        life.ready(1, 100);
+        life.blocked(1, "'a'");
+        life.note(1, "a warning");
+        assertEquals(List.of(InstanceState.READY, "blocked keys: 'a'"), List.of(life.state(), life.lastError()));
+        life.blocked(1, "");
+        assertEquals("a warning", life.lastError());
+    }
+
+    @Test
+    void blockedKeysEndWithTheirRun() {
+        life.ready(1, 100);
+        life.blocked(1, "'a'");
+        life.recycle(1, "hung", 200);
+        assertEquals("hung", life.lastError());
+        life.stopTimeout(300);
+        assertEquals("hung", life.lastError());
+        life.backoffOver(400);
+        life.blocked(1, "'b'");
+        assertEquals("hung", life.lastError());
+    }
+
+    @Test
     void quickEndsDoubleTheBackoffUntilTheInstanceIsShownAsFailed() {
         List<Long> backoffs = new ArrayList<>();
         List<InstanceState> states = new ArrayList<>();

@@ -57,6 +57,7 @@ class RoleHostLineTest {
                 new RoleHostMessage.Heartbeat(),
                 new RoleHostMessage.CodeReady(KEY, 3),
                 new RoleHostMessage.CodeHung(KEY, 3),
+                new RoleHostMessage.CodeBlocked(KEY, 3, ODD),
                 new RoleHostMessage.CodeEnded(KEY, 3, ODD, true, 7));
     }
 

@@ -159,7 +159,8 @@ public final class RoleKeyTable {
                     .in(OPTIONS, "healthPath").byDefault("none; an open port passes").only(WEB_ROLES),
             key("start-timeout", duration(SECOND, HOUR), "How long an instance may take to become Ready.")
                     .in(OPTIONS, "startTimeoutMillis").byDefault("the node's, 5 min"),
-            key("heartbeat", duration(SECOND, DAY), "The longest time between two calls of `context.heartbeat()`.")
+            key("heartbeat", duration(SECOND, DAY), "The longest time between two calls of `context.heartbeat()`. For entities, "
+                    + "the longest time that a key may hold a thread.")
                     .in(OPTIONS, "heartbeatTimeoutMillis").setBy(PACKAGE_ONLY).with(TO_ROLE_HOST).only(NO_IMAGES,
                             new KeyScope("classes", role -> !role.options().isProgram(),
                                     "is only for a class, because a program cannot give one; a web program has 'health'"),

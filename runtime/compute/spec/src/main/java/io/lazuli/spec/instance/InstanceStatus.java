@@ -16,6 +16,9 @@ public record InstanceStatus(
         InstanceKey key, long generation, InstanceState state, int restartCount, long sinceMillis, String lastError, long pid, int port,
         int failures) implements WireMessage {
 
+    /** How {@code lastError} begins while keys of an entity role block their threads. A list of them follows. */
+    public static final String BLOCKED_KEYS = "blocked keys: ";
+
     public InstanceStatus(
             InstanceKey key, long generation, InstanceState state, int restartCount, long sinceMillis, String lastError, long pid) {
         this(key, generation, state, restartCount, sinceMillis, lastError, pid, 0);

@@ -54,6 +54,7 @@ public final class EntityHost implements Endpoint {
 
     private record Stop() implements Command {}
 
+    private final KeyCallObserver observer;
     private final Needs needs;
     private final TypeWarnings warnings;
     private final CompletableFuture<ActorRef<Command>> parent = new CompletableFuture<>();
@@ -62,6 +63,11 @@ public final class EntityHost implements Endpoint {
     private final AtomicLong pendingBytes = new AtomicLong();
 
     public EntityHost(Needs needs) {
+        this(needs, new KeyCallObserver() {});
+    }
+
+    public EntityHost(Needs needs, KeyCallObserver observer) {
+        this.observer = observer;
         this.needs = needs;
         this.warnings = new TypeWarnings(needs.instance().logger());
     }
@@ -130,13 +136,14 @@ public final class EntityHost implements Endpoint {
         Behavior<Object> entity = copy.mailbox().aroundEntity(Behaviors.setup(context -> {
             @SuppressWarnings("unchecked")
             EntityRole<Object> role = (EntityRole<Object>) needs.roles().call();
-            Executor executor = context.getExecutionContext();
+            Executor executor = observer.around(copy.key(), context.getExecutionContext());
             PersistenceScope scope = new PersistenceScope(copy::askJournal, copy.copy(),
                     new PayloadCodec(context.getSystem(), needs::json, role, warnings),
                     copy.pipeline().map(pipeline -> Outgoing.executor(pipeline, executor)).orElse(executor));
             return PersistenceScopes.within(actor -> scope, role.behavior(copy));
         }));
-        return needs.scope().apply(copy.pipeline().map(pipeline -> Outgoing.around(pipeline, entity)).orElse(entity));
+        return needs.scope().apply(
+                observer.around(copy.key(), copy.pipeline().map(pipeline -> Outgoing.around(pipeline, entity)).orElse(entity)));
     }
 
     /** @param cause null if it has not failed */

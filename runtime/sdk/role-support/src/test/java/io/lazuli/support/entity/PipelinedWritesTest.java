@@ -165,7 +165,9 @@ class PipelinedWritesTest {
     @Test
     void aPutFromAnotherThreadWaitsForTheCommit() throws InterruptedException {
         add("put");
-        awaitParked(helpers.take());
+        Thread putting = helpers.take();
+        awaitParked(putting);
+        assertTrue(Stream.of(putting.getStackTrace()).anyMatch(KeyCallObserver::awaitsCommit), "it is not taken for blocked");
         CompletableFuture<Reply> commit = expect("events 1-1");
         assertTrue(asked.isEmpty());
         commit.complete(Reply.DONE);

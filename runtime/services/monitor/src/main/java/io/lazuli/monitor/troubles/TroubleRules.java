@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Decides what is a trouble, and words it for the console, the doctor and the status alike. Pure. */
@@ -112,10 +113,8 @@ final class TroubleRules {
 
     /** One for each role that has instances for which the nodes lack memory, CPU or places. */
     static List<Trouble> ofRoom(List<InstanceInfo> instances) {
-        Map<String, List<InstanceInfo>> byRole = instances.stream().filter(InstanceInfo::lacksRoom).collect(Collectors.groupingBy(
-                one -> one.key().deployment() + "/" + one.key().role(), TreeMap::new, Collectors.toList()));
         List<Trouble> troubles = new ArrayList<>();
-        byRole.forEach((role, waiting) -> {
+        byRole(instances, InstanceInfo::lacksRoom).forEach((role, waiting) -> {
             InstanceInfo first = waiting.getFirst();
             troubles.add(new Trouble(ApiJson.word(Kind.INSTANCES), first.key().deployment(), first.key().role(), null, null,
                     waiting.size(), null,
@@ -128,11 +127,8 @@ final class TroubleRules {
 
     /** One for each role that has failing instances. A staged version serves no user yet. */
     static List<Trouble> ofInstances(List<InstanceInfo> instances) {
-        Map<String, List<InstanceInfo>> byRole = instances.stream().filter(one -> FAILING.contains(one.phase()) && !one.staged())
-                .collect(Collectors.groupingBy(
-                        one -> one.key().deployment() + "/" + one.key().role(), TreeMap::new, Collectors.toList()));
         List<Trouble> troubles = new ArrayList<>();
-        byRole.forEach((role, failing) -> {
+        byRole(instances, one -> FAILING.contains(one.phase()) && !one.staged()).forEach((role, failing) -> {
             InstanceInfo first = failing.getFirst();
             troubles.add(new Trouble(ApiJson.word(Kind.INSTANCES), first.key().deployment(), first.key().role(), null, null,
                     failing.size(), null,
@@ -141,6 +137,25 @@ final class TroubleRules {
                     "read 'lazuli logs " + first.key() + "', then deploy a mended version or roll back"));
         });
         return troubles;
+    }
+
+    /** One for each entity role that has instances whose keys block their threads. Those instances stay Ready. */
+    static List<Trouble> ofBlockedKeys(List<InstanceInfo> instances) {
+        List<Trouble> troubles = new ArrayList<>();
+        byRole(instances, InstanceInfo::hasBlockedKeys).forEach((role, blocked) -> {
+            InstanceInfo first = blocked.getFirst();
+            troubles.add(new Trouble(ApiJson.word(Kind.BLOCKED), first.key().deployment(), first.key().role(), null, null,
+                    blocked.size(), null, "keys hold threads of " + count(blocked.size(), "instance") + " of " + role,
+                    first.lastError(), "these keys do not answer, and no key does once all threads are held",
+                    "read their stacks in 'lazuli logs " + first.key() + "', and move that work to another thread. Until then, "
+                            + "'lazuli restart " + first.key() + "' frees the instance"));
+        });
+        return troubles;
+    }
+
+    private static Map<String, List<InstanceInfo>> byRole(List<InstanceInfo> instances, Predicate<InstanceInfo> wanted) {
+        return instances.stream().filter(wanted).collect(Collectors.groupingBy(
+                one -> one.key().deployment() + "/" + one.key().role(), TreeMap::new, Collectors.toList()));
     }
 
     /**

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * The metrics of jobs, updates and queues that fail. Instances and workflows have their own. It blocks.
+ * The metrics of jobs, updates and queues that fail, and of blocked keys. Instances and workflows have their own. It blocks.
  *
  * @param responsible whether this node is the one that reports them
  * @param maxNames so many troubles of each kind have series of their own, and the rest share that of {@code other}
@@ -27,6 +27,7 @@ public record TroubleSamples(TroubleSurvey survey, BooleanSupplier responsible, 
             List<String> unchecked = new ArrayList<>();
             List<Work> work = survey.work(unchecked);
             add(samples, survey.ofWork(work, unchecked), maxNames);
+            add(samples, survey.ofBlockedKeys(unchecked), maxNames);
             addScalings(samples, work, maxNames);
             samples.flag("lazuli.troubles.complete", "Whether all jobs, updates and queues were looked at", unchecked.isEmpty());
         }

@@ -59,6 +59,7 @@ public record TroubleSurvey(
         await(instances, "instances", unchecked).ifPresent(all -> {
             found.addAll(TroubleRules.ofInstances(all));
             found.addAll(TroubleRules.ofRoom(all));
+            found.addAll(TroubleRules.ofBlockedKeys(all));
         });
         List<HubFacts.Hub> notable = await(facts, "workflows", unchecked).map(HubFacts::notable).orElse(List.of());
         if (!notable.isEmpty()) {
@@ -84,6 +85,11 @@ public record TroubleSurvey(
     List<Work> work(List<String> unchecked) {
         return await(inTime(fabric.work()), "jobs, updates and queues", unchecked).orElse(List.of()).stream()
                 .sorted(Comparator.comparing(Work::deployment)).toList();
+    }
+
+    List<Trouble> ofBlockedKeys(List<String> unchecked) {
+        return await(inTime(fabric.instances(Optional.empty())), "instances", unchecked).map(TroubleRules::ofBlockedKeys)
+                .orElse(List.of());
     }
 
     /** Those of jobs, updates, scaling and queues. What cannot be looked at is added to {@code unchecked}. */

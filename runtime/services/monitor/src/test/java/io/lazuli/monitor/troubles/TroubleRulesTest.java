@@ -129,6 +129,16 @@ class TroubleRulesTest {
     }
 
     @Test
+    void blockedKeysOfReadyInstancesAreATroubleAndOtherErrorsAreNot() {
+        List<InstanceInfo> ready = Stream.of("blocked keys: 'a'", "blocked keys: 'b', 'c'", "key 'blocked keys: ': boom", "")
+                .map(error -> new InstanceInfo(new InstanceKey("shop", "cart", error.length()), Optional.of("node-1"),
+                        Optional.empty(), InstancePhase.READY, 0, 0, error)).toList();
+        assertEquals(List.of("blocked: keys hold threads of 2 instances of shop/cart: blocked keys: 'a'"),
+                TroubleRules.ofBlockedKeys(ready).stream().map(one -> one.kind() + ": " + one.problem() + ": " + one.cause())
+                        .toList());
+    }
+
+    @Test
     void instancesThatLackRoomAreATroubleAndThoseThatWaitForANodeAreNot() {
         List<InstanceInfo> pending = Stream.of("no room for 1 CPU: a has 0 of 2 CPU free", "waiting for a node")
                 .map(why -> new InstanceInfo(new InstanceKey("shop", "web", why.length()), Optional.empty(), Optional.empty(),

@@ -35,7 +35,7 @@ export function troubleLink({ kind, deployment, account, name, role }, project) 
       : { label: 'Open queue', href: href(['storage', account, 'queues', name]) };
   }
   if (kind === 'update') return { label: 'Show history', href: deploymentHref(deployment, { tab: 'history' }) };
-  return name ? { label: 'Show the logs', href: deploymentHref(deployment, { tab: 'logs' }) }
+  return name || kind === 'blocked' ? { label: 'Show the logs', href: deploymentHref(deployment, { tab: 'logs' }) }
     : { label: 'Show its runs', href: deploymentHref(deployment, { tab: 'jobs' }) };
 }
 

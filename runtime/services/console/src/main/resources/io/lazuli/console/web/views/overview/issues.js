@@ -10,7 +10,7 @@ const FAILING = ['Cycling', 'Failed', 'Unhealthy'];
 const HEADLINES = {
   scaling: 'a role that cannot follow its load',
   job: 'a job that fails', poison: 'poison messages', update: 'an update that has failed', schedule: 'a job that is late',
-  backlog: 'messages that wait', workflows: 'workflows that do not go on',
+  backlog: 'messages that wait', workflows: 'workflows that do not go on', blocked: 'keys that block their threads',
 };
 const PLACEMENT_HEADLINES = { repair_room: 'The room for blobs runs short.', disk: 'A disk has a problem.' };
 
