@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Passes the events of a run of an entity role on, and watches for keys that hold a thread. It counts the ticks that find the same
+ * Passes the events of an entity role's run on, and watches for keys that hold a thread. It counts the ticks that find the same
  * call, so a pause of the JVM costs one tick. It needs no thread of an actor system, because the keys may hold them all.
  */
 final class BlockedKeyWatch implements CodeEvents {
@@ -102,8 +102,8 @@ final class BlockedKeyWatch implements CodeEvents {
     public void ended(String error, boolean givenUp, int exitCode) {
         ended = true;
         calls.close();
-        calls.running().forEach(KeyCall::abandon);
         events.ended(error, givenUp, exitCode);
+        calls.running().forEach(KeyCall::abandon);
     }
 
     synchronized void tick() {

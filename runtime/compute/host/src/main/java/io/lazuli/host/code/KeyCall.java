@@ -2,12 +2,13 @@ package io.lazuli.host.code;
 
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.RejectedExecutionException;
 
 /** One call into the code of an entity's key, from when it takes a thread until it returns. */
 final class KeyCall {
 
-    /** A pool gets no further threads in the place of lost ones when it has so many. */
-    private static final int MAX_POOL_THREADS = 256;
+    /** A pool gets no further threads in the place of lost ones when it has so many. Lost threads may still compute. */
+    private static final int MAX_POOL_THREADS = 64;
 
     private final String key;
     private final Thread thread = Thread.currentThread();
@@ -34,7 +35,7 @@ final class KeyCall {
         heartbeat = true;
     }
 
-    /** Whether there was a heartbeat since the last call. */
+    /** Whether there was a heartbeat since this was last asked. */
     boolean takeHeartbeat() {
         boolean given = heartbeat;
         if (given) {
@@ -48,8 +49,8 @@ final class KeyCall {
     }
 
     /**
-     * Never reaches the thread's next task. This and {@link #finish} each write their flag before they read the other's, so a call
-     * that is not interrupted takes no lock.
+     * Never reaches the thread's next task. This and {@link #finish} each write their flag before they read the other's, so a
+     * call that is not interrupted takes no lock.
      */
     synchronized void interrupt() {
         interrupted = true;
@@ -65,8 +66,12 @@ final class KeyCall {
                 && worker.getPool().getParallelism() < MAX_POOL_THREADS) {
             enlargedPool = worker.getPool();
             resize(enlargedPool, 1);
-            // A pool starts a thread only when it gets a task.
-            enlargedPool.execute(() -> {});
+            try {
+                // A pool starts a thread only when it gets a task.
+                enlargedPool.execute(() -> {});
+            } catch (RejectedExecutionException e) {
+                System.getLogger(KeyCall.class.getName()).log(System.Logger.Level.DEBUG, "an ended pool needs no thread", e);
+            }
         }
     }
 

@@ -140,8 +140,8 @@ class BlockedKeyWatchTest {
     void waitingForAQueueDoesNotCount() throws IOException {
         watch = watch(HEARTBEAT_MILLIS);
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            RoleQueue queue = new QueueClient(
-                    new StorageAccess("", List.of(URI.create("http://127.0.0.1:" + silent.getLocalPort() + "/a")), "a", "a2V5"),
+            URI endpoint = URI.create("http://127.0.0.1:" + silent.getLocalPort() + "/shop");
+            RoleQueue queue = new QueueClient(new StorageAccess("", List.of(endpoint), "shop", "a2V5".repeat(8)),
                     new QueueSettings(0, 1, 1, 60_000)).queue("mail", new CompletableFuture<>());
             calls.around("sender", NEW_THREAD).execute(() -> {
                 try {
@@ -184,6 +184,16 @@ class BlockedKeyWatchTest {
         goOn.release();
         pool.close();
         assertEquals(1, pool.getParallelism());
+    }
+
+    @Test
+    void aRunEndsAlsoAfterItsPool() {
+        ForkJoinPool pool = new ForkJoinPool(1);
+        calls.around("deaf", pool).execute(this::hold);
+        begun.acquireUninterruptibly();
+        pool.shutdown();
+        watch.ended("given up", true, 1);
+        assertEquals(List.of("ended"), events);
     }
 
     @Test
@@ -252,7 +262,9 @@ class BlockedKeyWatchTest {
                     }
 
                     @Override
-                    public void ended(String error, boolean givenUp, int exitCode) {}
+                    public void ended(String error, boolean givenUp, int exitCode) {
+                        events.add("ended");
+                    }
                 });
     }
 }

@@ -59,7 +59,7 @@ public record TroubleSamples(TroubleSurvey survey, BooleanSupplier responsible, 
             }
         }
         ofRoles.forEach((labels, count) -> samples.gauge("lazuli.troubles",
-                "Failed runs in a row, poison or waiting messages, or 1", count, labels.toArray(String[]::new)));
+                "Failed runs in a row, poison or waiting messages, instances, or 1", count, labels.toArray(String[]::new)));
         ofAccounts.forEach((labels, count) -> samples.gauge("lazuli.stray.poison.messages",
                 "In poison queues whose role is not known", count, labels.toArray(String[]::new)));
     }
