@@ -23,7 +23,6 @@ import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.api.UpdateService.Accepted;
 import io.lazuli.fabric.api.UpdateService.Change;
 import io.lazuli.fabric.api.UpdateService.CurrentRole;
-import io.lazuli.fabric.api.UpdateService.Difference;
 import io.lazuli.fabric.api.UpdateService.IfExists;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.ControllerReply;
@@ -79,6 +78,7 @@ final class ClusterUpdateService implements UpdateService {
     private final VolumePathChecks volumePaths;
     private final VersionPreparer preparer;
     private final DeploymentBuilds builds;
+    private final PackageWarnings packageWarnings;
 
     ClusterUpdateService(FabricActors actors, FabricSettings settings, PackageSource packages, SecretValues secrets,
             DatabaseBinder databases, JobService jobs, ImageAccess images) {
@@ -89,6 +89,7 @@ final class ClusterUpdateService implements UpdateService {
         this.volumePaths = new VolumePathChecks(actors, packages);
         this.preparer = new VersionPreparer(actors, settings, packages, secrets, volumePaths);
         this.builds = new DeploymentBuilds(actors, secrets);
+        this.packageWarnings = new PackageWarnings(packages, PackageWarnings.MAX_WAIT);
         this.actors = actors;
         this.settings = settings;
         this.packages = packages;
@@ -130,13 +131,19 @@ final class ClusterUpdateService implements UpdateService {
         DeploymentState absent = DeploymentState.absent(name);
         return preparer.prepare(absent, Cause.DEPLOY, digest, Overrides.NONE, change)
                 .thenCompose(checked -> admitImages(absent, checked))
-                .thenCompose(checked -> withinImageQuota(absent, checked, () -> preflight(absent, Cause.DEPLOY, checked, change)
+                .thenCompose(checked -> withWarnings(packageWarnings.unusedFiles(name, checked.spec()), withinImageQuota(
+                        absent, checked, () -> preflight(absent, Cause.DEPLOY, checked, change)
                         .thenCompose(warnings -> databases.bind(absent, Cause.DEPLOY, checked, change.createDatabases())
                                 .thenCompose(bound -> actors
                                         .create(name, bound.pinned(), change.requestId(), change.build(), () -> keep(digest))
                                         .thenCompose(state -> noteImages(checked, state))
                                         .thenApply(state -> new Accepted(Effect.CREATED, 1, warnings)
-                                                .warning(bound.warnings()))))));
+                                                .warning(bound.warnings())))))));
+    }
+
+    /** The change does not wait for the warnings, and its failure is answered at once. */
+    static CompletionStage<Accepted> withWarnings(CompletionStage<List<String>> warnings, CompletionStage<Accepted> change) {
+        return change.thenCompose(accepted -> warnings.thenApply(accepted::warning));
     }
 
     @Override
@@ -186,7 +193,7 @@ final class ClusterUpdateService implements UpdateService {
     }
 
     private VersionSwitches switches() {
-        return new VersionSwitches(this, preparer, actors, volumes, databases);
+        return new VersionSwitches(this, preparer, actors, volumes, databases, packageWarnings);
     }
 
     @Override
@@ -226,10 +233,11 @@ final class ClusterUpdateService implements UpdateService {
     }
 
     @Override
-    public CompletionStage<List<Difference>> diff(String name, String packageDigest, Change change) {
+    public CompletionStage<Comparison> diff(String name, String packageDigest, Change change) {
         return withState(name, state -> preparer.currentOverrides(state)
                 .thenCompose(current -> preparer.prepare(state, Cause.DEPLOY, packageDigest, current, change))
-                .thenApply(checked -> RoleValues.differences(state.latest().spec(), checked.spec())));
+                .thenCompose(checked -> packageWarnings.storedTypes(state, checked.spec()).thenApply(warnings ->
+                        new Comparison(RoleValues.differences(state.latest().spec(), checked.spec()), warnings))));
     }
 
     @Override
@@ -374,7 +382,8 @@ final class ClusterUpdateService implements UpdateService {
                 .prepare(state, cause, digest, basis.apply(current), change)
                 .thenCompose(checked -> checkHiddenSite(state, cause, checked))
                 .thenCompose(checked -> admitImages(state, checked))
-                .thenCompose(checked -> withinImageQuota(state, checked, () -> actors
+                .thenCompose(checked -> withWarnings(packageWarnings.ofUpdate(state, cause, checked.spec()), withinImageQuota(
+                        state, checked, () -> actors
                         .reached(checked.formatLevel(), checked.feature())
                         .thenCompose(level -> preflight(state, cause, checked, change))
                         .thenCombine(signInWarnings(state, cause, checked),
@@ -387,7 +396,7 @@ final class ClusterUpdateService implements UpdateService {
                                         .thenApply(accepted -> accepted.warning(warnings).warning(bound.warnings())
                                                 .warning(VolumeAdmission.warnings(before, checked.roles()))
                                                 .warning(cause == Cause.STAGE ? List.of()
-                                                        : NetworkChanges.warnings(state.roles(), checked.roles()))))))));
+                                                        : NetworkChanges.warnings(state.roles(), checked.roles())))))))));
     }
 
     private CompletionStage<DeployablePackage> checkHiddenSite(DeploymentState state, Cause cause, DeployablePackage checked) {

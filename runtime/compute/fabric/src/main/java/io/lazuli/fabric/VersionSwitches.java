@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 
 /** Switches to a version that a deployment has or had: by a rollback, by a swap, or by cancelling an update. Keeps no state. */
 record VersionSwitches(ClusterUpdateService updates, VersionPreparer preparer, FabricActors actors, VolumeChecks volumes,
-        DatabaseBinder databases) {
+        DatabaseBinder databases, PackageWarnings packageWarnings) {
 
     CompletionStage<Accepted> rollBack(DeploymentState state, int version, Change change) {
         String name = state.name();
@@ -182,11 +182,14 @@ record VersionSwitches(ClusterUpdateService updates, VersionPreparer preparer, F
         }
         List<String> lostLogins = databases.checkSwap(state);
         DeploymentRequest swap = new DeploymentRequest.Swap(change.requestId(), staged, change.policy());
-        List<RoleSpec> next = state.versions().staged().orElse(state.current()).roles();
+        Version target = state.versions().staged().orElse(state.current());
+        List<RoleSpec> next = target.roles();
         SignInChanges lost = new SignInChanges(state.roles(), next);
         return requireStagedReady(state).thenCompose(ready -> lost.opensAny() && !change.weakenSignIn()
                 ? replaceKeepingSignIn(state, state.versions().staged().orElseThrow(), lost, change)
-                : updates.ask(name, swap, change).thenApply(accepted -> accepted.warning(lost.warnings()).warning(lostLogins)
+                : ClusterUpdateService.withWarnings(packageWarnings.storedTypes(name, state.current().spec(), target.spec()),
+                        updates.ask(name, swap, change))
+                        .thenApply(accepted -> accepted.warning(lost.warnings()).warning(lostLogins)
                         .warning(NetworkChanges.warnings(state.roles(), next))
                         .warning(RemovedRoles.warnings(name, state.roles(), state.current().overrides(), next))));
     }

@@ -141,8 +141,9 @@ record ScriptedFabric(Script script) {
                 "secretsOfRun", Map.of("DB", new SecretRef("db", 2)),
                 "deploy", accepted, "set", accepted, "rollBack", accepted, "swap", accepted, "resume", accepted, "nameOf", "shop",
                 "history", (Reply) given -> given[0].equals("shop") ? busy : calm,
-                "diff", List.of(new UpdateService.Difference("web.instances", Optional.of("1"), Optional.empty(), false),
-                        new UpdateService.Difference("web.memory", Optional.empty(), Optional.of("512"), true))));
+                "diff", new UpdateService.Comparison(List.of(
+                        new UpdateService.Difference("web.instances", Optional.of("1"), Optional.empty(), false),
+                        new UpdateService.Difference("web.memory", Optional.empty(), Optional.of("512"), true)), List.of())));
         replies.put("settableKeys", List.of("health"));
         replies.put("losses", new ConfigApi.Losses(List.of(new ConfigApi.Loss("web", "data/", "--volume data keeps it")), false));
         replies.put("commandLosses",

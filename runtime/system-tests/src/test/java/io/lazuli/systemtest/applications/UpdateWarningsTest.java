@@ -9,12 +9,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.systemtest.entities.LedgerRole;
+import io.lazuli.systemtest.support.TestPackage;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an update says of the roles that it removes, and of settings that have no effect. */
+/** What an update says of the roles that it removes, of stored events, and of settings that have no effect. */
 @Tag(Area.COMMANDS)
 @Needs(Prerequisite.PYTHON)
 class UpdateWarningsTest {
@@ -35,6 +39,8 @@ class UpdateWarningsTest {
     private static final String WEB = "web: python3 -m http.server --bind $HOST $PORT\n";
     private static final String JOB = "roles.nightly { kind = job, command = [echo, done], schedule = \"0 3 * * *\" }\n";
     private static final String AT_ONCE = "--min-ready=0";
+    private static final TestPackage LEDGER = TestPackage.of(
+            "roles.ledger { kind = entity, class = \"" + LedgerRole.class.getName() + "\", instances = 0 }", LedgerRole.class);
 
     private static TestCloud cloud;
 
@@ -149,6 +155,34 @@ class UpdateWarningsTest {
         assertEquals(List.of("of-both", "of-builds"), secrets.stream().filter(name -> cloud
                 .command("secret", "set", name, file, "--no-wait").error().contains("\n  lazuli deploy . --name baked\n"))
                 .toList());
+    }
+
+    @Test
+    void diffDeployAndRollbackNameAnEventThatTheirPackageLacks() throws IOException {
+        String with = LEDGER.write(app.resolve("with.jar"));
+        String without = LEDGER.without(LedgerRole.Novelty.class).write(app.resolve("without.jar"));
+        String warning = "role 'ledger': stored events or states may be of the class " + LedgerRole.Novelty.class.getName();
+        cloud.command("deploy", with, "--name=books", AT_ONCE);
+
+        assertHas("lazuli: warning: " + warning, cloud.command("diff", "books", without).error());
+        assertHas(warning, cloud.command("diff", "books", without, "--json").json().at("/warnings/0").asText());
+        assertHas(warning,
+                cloud.command("deploy", without, "--name=books", AT_ONCE, "--json").json().at("/warnings/0").asText());
+        assertFalse(cloud.command("diff", "books", with, "--json").json().has("warnings"));
+        assertFalse(cloud.command("deploy", with, "--name=books", AT_ONCE).error().contains("stored events"));
+        assertHas(warning, cloud.command("rollback", "books", AT_ONCE).error());
+    }
+
+    @Test
+    void aDeployNamesTheSettingsThatNoActorSystemGetsUntilTheRoleHasItsOwn() throws IOException {
+        String jar = LEDGER.write(app.resolve("tuned.jar"));
+        try (FileSystem zip = FileSystems.newFileSystem(Path.of(jar))) {
+            Files.writeString(zip.getPath("application.conf"), "pekko.actor.default-dispatcher.throughput = 77");
+        }
+        assertHas("settings in application.conf", cloud.command("deploy", jar, "--name=tuned", AT_ONCE).error());
+        assertHas("settings in application.conf", cloud.command("deploy", jar, "--name=tuned", AT_ONCE).error());
+        assertFalse(cloud.command("deploy", jar, "--name=tuned", AT_ONCE, "--key=ledger.actor-system=own").error()
+                .contains("application.conf"));
     }
 
     private Output deploy(String name, String... options) {

@@ -49,7 +49,7 @@ public final class LedgerRole implements EntityRole<LedgerRole.Command> {
 
     record Entry(int id) {}
 
-    record Novelty() {}
+    public record Novelty() {}
 
     /** Says who it is. */
     public static final class Greeter implements ActorRole<Relay> {

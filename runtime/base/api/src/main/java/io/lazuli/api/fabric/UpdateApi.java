@@ -97,7 +97,13 @@ public final class UpdateApi {
             @InQuery(value = "The SHA-256 of a stored package", name = "package", fallback = "") String digest,
             @InQuery Change change) {}
 
-    public record Differences(List<Difference> differences) {}
+    /** @param warnings sentences about stored events and states that the package may not read; absent if there are none */
+    public record Differences(List<Difference> differences, @Omittable List<String> warnings) {
+
+        public Differences {
+            warnings = warnings == null || warnings.isEmpty() ? null : List.copyOf(warnings);
+        }
+    }
 
     public record Difference(String key, @Nullable String before, @Nullable String after, boolean overridden) {}
 

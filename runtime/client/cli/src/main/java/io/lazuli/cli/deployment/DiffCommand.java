@@ -80,7 +80,7 @@ public final class DiffCommand extends CloudCommand {
         List<UpdateApi.Difference> differences = new ArrayList<>(compare(admin(), live, given).value().differences());
         differences.addFirst(new UpdateApi.Difference(PACKAGE, live, UNBUILT, false));
         if (json) {
-            printJson(new UpdateApi.Differences(differences));
+            printJson(new UpdateApi.Differences(differences, List.of()));
         } else {
             print(differences);
         }
@@ -102,6 +102,8 @@ public final class DiffCommand extends CloudCommand {
         } else {
             print(answer.value().differences());
         }
+        Objects.requireNonNullElse(answer.value().warnings(), List.<String>of())
+                .forEach(warning -> console().note("lazuli: warning: " + warning));
         return 0;
     }
 

@@ -81,7 +81,7 @@ public interface UpdateService {
     CompletionStage<Void> noteNewEventType(String name, String packageDigest, String className);
 
     /** What {@link #deploy} would change, and which overrides it would keep, in the order of keys. */
-    CompletionStage<List<Difference>> diff(String name, String packageDigest, Change change);
+    CompletionStage<Comparison> diff(String name, String packageDigest, Change change);
 
     /** Which files {@link #deploy} would delete with the programs that it replaces. Without a package: {@link #set}. */
     CompletionStage<ConfigApi.Losses> losses(String name, Optional<String> packageDigest, Change change);
@@ -265,6 +265,9 @@ public interface UpdateService {
 
     /** Instances that are replaced together. */
     record Step(int updateDomain, List<InstanceKey> instances) {}
+
+    /** @param warnings sentences about stored events and states that the package may not read */
+    record Comparison(List<Difference> differences, List<String> warnings) {}
 
     /**
      * @param key {@code package}, or as in {@link Overrides}

@@ -18,6 +18,7 @@ import io.lazuli.spec.conf.PackageManifest;
 import io.lazuli.spec.conf.RoleFeature;
 import io.lazuli.spec.conf.RoleLevels;
 import io.lazuli.spec.conf.RoleQuantities;
+import io.lazuli.spec.packages.DeployedPackage;
 import io.lazuli.spec.packages.PackageSource;
 import io.lazuli.spec.packages.PackageSource.Stored;
 import io.lazuli.spec.packages.PageContent;
@@ -65,6 +66,7 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
 
     private final PackageRows rows;
     private final PackageBlobs blobs;
+    private final PackageInspections inspections;
     private final Path cache;
     private final Path scratch;
     private final IntSupplier formatLevel;
@@ -92,6 +94,7 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
         this.blobs = new PackageBlobs(blobService);
         this.cache = hostDirectory.resolve("packages");
         this.scratch = hostDirectory.resolve("transfers");
+        this.inspections = new PackageInspections(this, cache);
         this.formatLevel = formatLevel;
         UncheckedIo.run(() -> {
             DurableFiles.deleteTree(scratch);
@@ -257,6 +260,16 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
         return retrying(lookUps, () -> PackagePages.kindAt(new StoredZip(this, digest, lengthBytes(digest)), path));
     }
 
+    @Override
+    public CompletionStage<List<String>> storedTypeWarnings(DeployedPackage before, DeployedPackage after) {
+        return inspections.storedTypeWarnings(before, after);
+    }
+
+    @Override
+    public CompletionStage<List<String>> unusedFileWarnings(DeployedPackage deployed) {
+        return inspections.unusedFileWarnings(deployed);
+    }
+
     private interface FileUse<T> {
         T apply(Path file) throws IOException, InvalidPackageException;
     }
@@ -330,5 +343,6 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
     @Override
     public void close() {
         List.of(uploads, downloads, lookUps).forEach(ExecutorService::shutdownNow);
+        inspections.close();
     }
 }

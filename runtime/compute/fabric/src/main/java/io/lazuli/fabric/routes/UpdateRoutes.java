@@ -155,10 +155,10 @@ public record UpdateRoutes(
     private CompletionStage<UpdateApi.Differences> diff(ConfigApi.Compare request, Call call, boolean masked) {
         UpdateService.Change change = read(request.change(), request.body(), call);
         return usable(request.digest(), call).thenCompose(digest -> updates(call).diff(request.name(), digest, change))
-                .thenApply(found -> new UpdateApi.Differences(found.stream()
+                .thenApply(found -> new UpdateApi.Differences(found.differences().stream()
                         .map(one -> new UpdateApi.Difference(
                                 one.key(), one.before().orElse(null), one.after().orElse(null), one.overridden()))
-                        .map(plain -> masked ? Masking.difference(plain) : plain).toList()));
+                        .map(plain -> masked ? Masking.difference(plain) : plain).toList(), found.warnings()));
     }
 
     private CompletionStage<ConfigApi.Losses> losses(ConfigApi.Compare request, Call call) {

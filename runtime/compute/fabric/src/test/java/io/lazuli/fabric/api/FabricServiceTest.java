@@ -198,6 +198,24 @@ class FabricServiceTest {
     }
 
     @Test
+    void anUpdateBeginsBeforeItsPackageIsInspectedAndAFailedInspectionRefusesNothing() throws Exception {
+        FormatLevels.of(kit.system()).learn(FormatLevel.UPDATES);
+        get(fabric.deploy("types", jar("types", CONF + "\n# before"), Map.of(), Map.of("counter", Map.of("queue", "a"))));
+        String next = get(PACKAGES.store(jar("types", CONF + "\n# after")));
+        CompletableFuture<List<String>> inspection = new CompletableFuture<>();
+        PACKAGES.inspections.put(next, inspection);
+
+        CompletionStage<UpdateService.Accepted> accepted =
+                fabric.updates().deploy("types", next, UpdateService.IfExists.UPDATE, change("1", Map.of()));
+        await(() -> assertEquals(2, get(fabric.updates().history("types")).versions().size()));
+        inspection.completeExceptionally(new IllegalStateException("the disk is on fire"));
+        awaitVersion("types", accepted, 2);
+        assertEquals(1, get(accepted).warnings().stream().filter(text -> text.contains("could not be compared")).count());
+        get(fabric.remove("types", Disposal.DELETE));
+        awaitGone("types");
+    }
+
+    @Test
     void aRuleReplacesAnEarlierCountAndYieldsToQuotasBudgetsAndLaterCounts() throws Exception {
         FormatLevels.of(kit.system()).learn(FormatLevel.SCALING);
         UpdateService updates = fabric.updates();
@@ -235,7 +253,7 @@ class FabricServiceTest {
     }
 
     private static List<String> differences(String name, String digest) throws Exception {
-        return get(fabric.updates().diff(name, digest, change("diff", Map.of()))).stream()
+        return get(fabric.updates().diff(name, digest, change("diff", Map.of()))).differences().stream()
                 .map(one -> one.key() + " " + one.before().orElse("-") + " " + one.after().orElse("-")).toList();
     }
 

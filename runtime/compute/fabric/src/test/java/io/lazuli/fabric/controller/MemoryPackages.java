@@ -4,6 +4,7 @@ import io.lazuli.host.packages.RolePackage;
 import io.lazuli.spec.conf.InvalidPackageException;
 import io.lazuli.spec.conf.PackageDescription;
 import io.lazuli.spec.conf.PackageManifest;
+import io.lazuli.spec.packages.DeployedPackage;
 import io.lazuli.spec.packages.PackageSource;
 import io.lazuli.spec.packages.PackageSource.Stored;
 import io.lazuli.spec.packages.PageContent;
@@ -30,6 +31,8 @@ public final class MemoryPackages implements PackageSource {
     public volatile boolean broken;
     /** The next reading of a manifest takes it, and waits for it. */
     public final AtomicReference<CompletionStage<?>> delay = new AtomicReference<>();
+    /** The warnings of packages, by their digests. Others have none. */
+    public final Map<String, CompletionStage<List<String>>> inspections = new ConcurrentHashMap<>();
     private final Map<String, PackageDescription> descriptions = new ConcurrentHashMap<>();
     private final Map<String, Integer> timesKept = new ConcurrentHashMap<>();
 
@@ -88,6 +91,16 @@ public final class MemoryPackages implements PackageSource {
     @Override
     public CompletionStage<Set<String>> roleFiles(String digest) {
         return CompletableFuture.completedStage(Set.of());
+    }
+
+    @Override
+    public CompletionStage<List<String>> storedTypeWarnings(DeployedPackage before, DeployedPackage after) {
+        return unusedFileWarnings(after);
+    }
+
+    @Override
+    public CompletionStage<List<String>> unusedFileWarnings(DeployedPackage deployed) {
+        return inspections.getOrDefault(deployed.digest(), CompletableFuture.completedStage(List.of()));
     }
 
     @Override

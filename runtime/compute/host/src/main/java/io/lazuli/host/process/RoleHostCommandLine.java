@@ -121,6 +121,12 @@ final class RoleHostCommandLine {
         return Stream.concat(archive, classPath).filter(path -> path.startsWith("/")).map(Path::of).toList();
     }
 
+    /** The jars that every role host has. */
+    static Stream<Path> commonJars() {
+        Stream<Class<?>> named = PERSISTENCE_ANCHORS.stream().map(name -> Class.forName(RoleHostMain.class.getModule(), name));
+        return Stream.concat(ANCHORS.stream(), named).map(RoleHostCommandLine::jarOf);
+    }
+
     /** The archive may be recorded while the node runs. */
     private static Optional<String> sharingOption() {
         return Optional.ofNullable(System.getProperty(FastStart.SHARING_PROPERTY))

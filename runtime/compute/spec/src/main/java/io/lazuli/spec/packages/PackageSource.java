@@ -52,6 +52,12 @@ public interface PackageSource extends PackageFetcher {
     /** Tells what the package has at a relative path, without fetching it. */
     CompletionStage<PathKind> kindAt(String digest, String path);
 
+    /** Sentences about the events and states of one package that the other may not read. It runs no code of either. */
+    CompletionStage<List<String>> storedTypeWarnings(DeployedPackage before, DeployedPackage after);
+
+    /** Sentences about its settings and libraries that go unused without {@code actor-system = own}. */
+    CompletionStage<List<String>> unusedFileWarnings(DeployedPackage deployed);
+
     /** All that may be deleted if nobody needs it. */
     CompletionStage<List<Stored>> list();
 

@@ -81,8 +81,8 @@ export async function deployFiles(files, name) {
         throw new Error(`${chosen} belongs to the project ${projectOf(existing)}. Choose that project, or another name.`);
       }
       if (existing) {
-        const { differences } = await sendChange('post', `${base}/changes`, pairs);
-        return { name: chosen, pairs, existing, differences, losses: await lossNotice(base, pairs) };
+        const { differences, warnings = [] } = await sendChange('post', `${base}/changes`, pairs);
+        return { name: chosen, pairs, existing, differences, cautions: warnings, losses: await lossNotice(base, pairs) };
       }
       // Without `update`, a deployment that has got this name meanwhile is not replaced.
       showWarnings(await sendChange('put', `${base}/version`, [...pairs, ['requestId', requestId], ['project', values.project]]));
@@ -139,7 +139,7 @@ async function send(file, signal, show) {
 
 const isChanged = ({ before, after }) => before !== after;
 
-function confirmUpdate({ name, pairs, existing, differences, losses }) {
+function confirmUpdate({ name, pairs, existing, differences, cautions, losses }) {
   const changed = differences.filter(isChanged);
   const kept = differences.filter(({ before, after }) => before === after);
   const value = (key, text) => key === 'package' && text ? shortDigest(text) : shownValue(text);
@@ -167,6 +167,7 @@ function confirmUpdate({ name, pairs, existing, differences, losses }) {
       h('p', `${name} exists. Its instances are replaced step by step. If the new version fails, the old one is put back.`),
       changed.length === 0 ? notice({}, 'Nothing would change: it has this package and these values already.') : changes,
       unmask,
+      cautions.length > 0 && notice({ tone: 'warn' }, sentences(cautions)),
       losses,
       kept.length > 0 && h('p', { class: 'muted small wrap' }, `Set by hand, and kept: ${kept.map(({ key }) => key).join(', ')}`),
       existing.roles.some(role => role.kind === 'web') && field({
