@@ -4,12 +4,14 @@ import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.HistoryEntry.Cause;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.Update;
+import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.kernel.Failures;
 import io.lazuli.spec.packages.DeployedPackage;
 import io.lazuli.spec.packages.PackageSource;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +37,8 @@ record PackageWarnings(PackageSource packages, Duration maxWait) {
 
     /** The version of an update that has stopped halfway has stored events too. */
     CompletionStage<List<String>> storedTypes(DeploymentState state, VersionSpec next) {
-        return Stream.concat(Stream.of(state.current()), state.update().map(Update::target).stream())
+        Optional<Version> target = state.update().filter(update -> update.cause() != Cause.STAGE).map(Update::target);
+        return Stream.concat(Stream.of(state.current()), target.stream())
                 .map(running -> storedTypes(state.name(), running.spec(), next)).reduce(PackageWarnings::both).orElseThrow();
     }
 

@@ -136,6 +136,9 @@ record JsonShapes(PackageClassPath classes) {
         if (listed.size() > MAX_NAMES) {
             throw tooManyNames();
         }
+        if (listed.stream().anyMatch(name -> name.length() > PackageClassPath.MAX_NAME_CHARS)) {
+            throw new IOException("a name in JSON has more than " + PackageClassPath.MAX_NAME_CHARS + " characters");
+        }
         classes.charge(listed.stream().mapToLong(String::length).sum() + type.length());
         return new Part(listed, type);
     }

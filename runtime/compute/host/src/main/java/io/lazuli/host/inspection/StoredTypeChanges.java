@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 public record StoredTypeChanges(List<RolePair> roles) {
 
     private static final int MAX_WARNINGS = 20;
+    private static final int MAX_STORED_CLASSES = 20_000;
     private static final Set<String> EVENT_UPGRADE = Set.of("io/lazuli/role/EventUpgrade");
 
     /** A role of the new package, with the internal names of its class before and afterwards. */
@@ -57,6 +58,9 @@ public record StoredTypeChanges(List<RolePair> roles) {
                 Set<String> names = new PersistedTypes(old, role.classBefore(), all(RolePair::classBefore)).concreteClasses();
                 if (!names.isEmpty()) {
                     stored.put(role, names);
+                }
+                if (stored.values().stream().mapToInt(Set::size).sum() > MAX_STORED_CLASSES) {
+                    throw new IOException("the roles have more than " + MAX_STORED_CLASSES + " classes of events and states");
                 }
             }
             if (stored.isEmpty()) {

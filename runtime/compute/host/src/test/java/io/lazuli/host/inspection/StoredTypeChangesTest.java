@@ -11,9 +11,12 @@ import io.lazuli.spec.role.Isolation;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleSpec;
 import io.lazuli.testsupport.TestSeed;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -206,6 +209,21 @@ class StoredTypeChangesTest {
         List<String> warnings = warnings(cart(many.toString()), cart("record Event() {} record State() {}"));
         assertEquals(21, warnings.size());
         assertTrue(warnings.getLast().startsWith("further types"), warnings.getLast());
+    }
+
+    @Test
+    void aClassThatExtendsItselfAndAHugeOneEndTheSearch() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (DataOutputStream out = new DataOutputStream(bytes)) {
+            // The header, a pool with one class, the flags, that class as itself and as its superclass, and four empty tables.
+            out.write(HexFormat.of().parseHex("cafebabe00000041" + "0003" + "070002" + "01"));
+            out.writeUTF("shop/Cart");
+            out.write(HexFormat.of().parseHex("0001" + "00010001" + "0000000000000000"));
+        }
+        RoleJarBuilder cyclic = new RoleJarBuilder().entry("shop/Cart.class", bytes.toByteArray());
+        assertEquals(List.of(), warnings(cyclic, cyclic));
+        assertNamed(warnings(cart("record Event() {} record State() {}"), cyclic), "Cart$Event", "Cart$State");
+        assertEquals(List.of(), warnings(new RoleJarBuilder().entry("shop/Cart.class", new byte[4 << 20]), cyclic));
     }
 
     @Test
