@@ -35,6 +35,14 @@ public final class CodeRunner {
         InstanceLog log = logs.apply(spec.key()).masking(spec.mask());
         QueueClient queues = spec.grant().storage().map(this::queuesOf).orElse(ownQueues);
         InstanceContext context = new InstanceContext(spec, peers, new InstanceLogger(spec.key().toString(), log), queues);
+        return spec.hasOwnActorSystem()
+                ? OwnSystemCode.start(spec, context, log, events, (heard, own) -> start(spec, context, log, heard, own))
+                : start(spec, context, log, events, spawner);
+    }
+
+    private static InstanceCode start(
+            CodeSpec spec, InstanceContext context, InstanceLog log, CodeEvents events,
+            Consumer<Behavior<RoleActorSupervisor.Command>> spawner) {
         long heartbeatMillis = spec.codeOptions().getLong("heartbeatTimeoutMillis");
         // An entity role watches each call of its keys instead.
         CodeEvents watched = heartbeatMillis > 0 && spec.kind() != RoleKind.ENTITY

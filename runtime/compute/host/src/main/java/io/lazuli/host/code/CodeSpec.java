@@ -66,6 +66,11 @@ public record CodeSpec(
                 place, List.of(), Grant.NONE);
     }
 
+    /** Whether the role has {@code actor-system = own}. A job that runs its code has no actors. */
+    public boolean hasOwnActorSystem() {
+        return (kind == RoleKind.ACTOR || kind == RoleKind.ENTITY) && codeOptions.getBoolean("ownActorSystem");
+    }
+
     /** Hides what the cloud has given the code and no reader of its log may see. */
     public Mask mask() {
         return grant.mask().and(Mask.of(place.workflows().signatures()));

@@ -2,6 +2,7 @@ package io.lazuli.host.code;
 
 import com.typesafe.config.Config;
 import io.lazuli.host.packages.CodeRun;
+import io.lazuli.host.packages.OwnSystemClassLoader;
 import io.lazuli.host.packages.RoleClassLoader;
 import io.lazuli.host.site.StaticSite;
 import io.lazuli.spec.role.WebOptions;
@@ -13,7 +14,9 @@ record LoadedRole<R>(R role, RoleClassLoader loader) implements AutoCloseable {
 
     /** Runs code of the package (initialisers, constructor), with the thread's context class loader set. */
     static <R> LoadedRole<R> load(CodeSpec spec, Class<R> kind) throws Exception {
-        RoleClassLoader loader = RoleClassLoader.of(new CodeRun(spec.key(), spec.generation(), spec.run()), spec.jars());
+        CodeRun run = new CodeRun(spec.key(), spec.generation(), spec.run());
+        RoleClassLoader loader = spec.hasOwnActorSystem() ? OwnSystemClassLoader.of(run, spec.jars(), spec.settings())
+                : RoleClassLoader.of(run, spec.jars());
         try {
             Thread.currentThread().setContextClassLoader(loader);
             Config web = spec.codeOptions().getConfig("web");
@@ -32,6 +35,9 @@ record LoadedRole<R>(R role, RoleClassLoader loader) implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        loader.close();
+        // An actor system still loads classes while it ends, so OwnSystemCode closes its loader.
+        if (!loader.hasOwnActorSystem()) {
+            loader.close();
+        }
     }
 }

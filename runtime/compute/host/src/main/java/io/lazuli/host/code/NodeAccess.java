@@ -22,6 +22,7 @@ final class NodeAccess {
     private static final Duration CALL_GRACE = Duration.ofSeconds(1);
 
     private final CodeSpec spec;
+    private final RoleClassLoader loader;
     private final LinkClient link;
     private final RoleJson json;
     private final EntityClient entities;
@@ -30,6 +31,7 @@ final class NodeAccess {
 
     NodeAccess(CodeSpec spec, RoleClassLoader loader, InstanceLog log) {
         this.spec = spec;
+        this.loader = loader;
         this.link = new LinkClient(spec.place().link());
         this.json = new RoleJson(loader, (role, key) -> entities().ref(role, key));
         this.entities = new EntityClient(link, json, task -> Thread.ofVirtual().name(spec.instanceId()).start(() -> {
@@ -41,6 +43,10 @@ final class NodeAccess {
 
     static long nowMillis() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    RoleClassLoader loader() {
+        return loader;
     }
 
     LinkClient link() {

@@ -7,7 +7,9 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Knows whose code a thread runs, so that in a role host what it prints to {@code System.out} and {@code System.err} goes
@@ -16,6 +18,9 @@ import java.util.Objects;
 public final class RoleOutput {
 
     private static final InheritableThreadLocal<Target> TARGET = new InheritableThreadLocal<>();
+
+    /** By context class loader. Any thread may start one of an actor system, so those cannot inherit their target. */
+    private static final Map<ClassLoader, Target> SYSTEM_TARGETS = new ConcurrentHashMap<>();
 
     /** Null unless the process runs a job. */
     private static volatile OutputStream job;
@@ -45,6 +50,15 @@ public final class RoleOutput {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Until {@link #forget}, all threads with this context class loader run code of the instance with this log. */
+    static void threadsOf(ClassLoader loader, InstanceLog log) {
+        SYSTEM_TARGETS.put(loader, new Target(log.lines("OUT")));
+    }
+
+    static void forget(ClassLoader loader) {
+        SYSTEM_TARGETS.remove(loader);
     }
 
     static void toNobody() {
@@ -82,7 +96,8 @@ public final class RoleOutput {
         }
 
         private OutputStream current() {
-            Target target = TARGET.get();
+            ClassLoader loader = Thread.currentThread().getContextClassLoader();
+            Target target = loader == null ? TARGET.get() : SYSTEM_TARGETS.getOrDefault(loader, TARGET.get());
             return target == null ? Objects.requireNonNullElse(job, fallback) : target.lines();
         }
     }

@@ -28,11 +28,18 @@ public final class InspectingClassLoader extends ClassLoader implements AutoClos
     private static final int FIRST_VERSIONED_RELEASE = 9;
 
     private final List<ZipFile> jars = new ArrayList<>();
+    private final boolean ownActorSystem;
     private long loadedBytes;
     private int depth;
 
     InspectingClassLoader(RoleJars files) throws IOException {
+        this(files, false);
+    }
+
+    /** @param ownActorSystem whether it finds the classes that an {@link OwnSystemClassLoader} would */
+    InspectingClassLoader(RoleJars files, boolean ownActorSystem) throws IOException {
         super("validation", ClassLoader.getPlatformClassLoader());
+        this.ownActorSystem = ownActorSystem;
         try {
             for (Path file : Stream.concat(Stream.of(files.jar()), files.libraries().stream()).toList()) {
                 jars.add(new ZipFile(file.toFile()));
@@ -55,6 +62,10 @@ public final class InspectingClassLoader extends ClassLoader implements AutoClos
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        if (ownActorSystem && OwnSystemClassLoader.isOfPekko(name)) {
+            Class<?> ofCloud = OwnSystemClassLoader.ofCloud(name);
+            return ofCloud != null ? ofCloud : super.loadClass(name, resolve);
+        }
         boolean ofHost = RoleClassLoader.isShared(name) || (name.startsWith(RoleClassLoader.JACKSON_ANNOTATIONS)
                 && RoleClassLoader.JACKSON_FILES.stream().allMatch(path -> find(path).isEmpty()));
         return ofHost ? RoleClassLoader.class.getClassLoader().loadClass(name) : super.loadClass(name, resolve);

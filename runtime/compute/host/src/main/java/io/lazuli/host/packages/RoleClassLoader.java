@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * <p>Each run of an instance has a loader of its own, so that what one run left in static fields does not reach the next.
  */
-public final class RoleClassLoader extends URLClassLoader {
+public sealed class RoleClassLoader extends URLClassLoader permits OwnSystemClassLoader {
 
     private static final List<String> SHARED_PREFIXES =
             List.of("io.lazuli.role.", "org.apache.pekko.", "scala.", "com.typesafe.config.", "org.slf4j.");
@@ -32,8 +32,8 @@ public final class RoleClassLoader extends URLClassLoader {
     private final CodeRun run;
     private final boolean hasJackson;
 
-    private RoleClassLoader(CodeRun run, URL[] jars) {
-        super(run.toString(), jars, ClassLoader.getPlatformClassLoader());
+    RoleClassLoader(CodeRun run, RoleJars jars) throws IOException {
+        super(run.toString(), urls(jars), ClassLoader.getPlatformClassLoader());
         this.host = RoleClassLoader.class.getClassLoader();
         this.run = run;
         this.hasJackson = JACKSON_FILES.stream().anyMatch(file -> findResource(file) != null);
@@ -44,8 +44,13 @@ public final class RoleClassLoader extends URLClassLoader {
         return hasJackson;
     }
 
+    /** Whether the run has {@code actor-system = own}. */
+    public boolean hasOwnActorSystem() {
+        return false;
+    }
+
     public static RoleClassLoader of(CodeRun run, RoleJars jars) throws IOException {
-        return new RoleClassLoader(run, urls(jars));
+        return new RoleClassLoader(run, jars);
     }
 
     /** The run whose classes are loaded by this loader or by one below it; empty if there is none. */
@@ -69,6 +74,11 @@ public final class RoleClassLoader extends URLClassLoader {
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         return isShared(name) || (!hasJackson && name.startsWith(JACKSON_ANNOTATIONS)) ? host.loadClass(name) : super.loadClass(name, resolve);
+    }
+
+    /** Looks only in the JDK and the package, also for a name that is shared. */
+    final Class<?> loadFromPackage(String name, boolean resolve) throws ClassNotFoundException {
+        return super.loadClass(name, resolve);
     }
 
     /** The inherited method reads from one jar file for the whole JVM, which the first instance that ends would close. */

@@ -199,11 +199,14 @@ public final class RolePackage {
 
     private static void checkClasses(PackageManifest manifest, List<String> offered, RoleJars jars)
             throws IOException, InvalidPackageException {
-        try (InspectingClassLoader loader = new InspectingClassLoader(jars)) {
+        boolean anyOwnSystem = manifest.roles().stream().anyMatch(role -> role.options().ownActorSystem());
+        try (InspectingClassLoader shared = new InspectingClassLoader(jars);
+                InspectingClassLoader own = anyOwnSystem ? new InspectingClassLoader(jars, true) : null) {
             for (String name : offered) {
-                load(loader, name, ServiceConf.SERVICES_PATH);
+                load(anyOwnSystem ? own : shared, name, ServiceConf.SERVICES_PATH);
             }
             for (RoleManifest role : manifest.roles()) {
+                ClassLoader loader = role.options().ownActorSystem() ? own : shared;
                 if (role.isolation() != Isolation.PROCESS && !role.options().web().servesSite()) {
                     checkRoleClass(role, load(loader, role.roleClass(), "role '" + role.name() + "'"));
                 }

@@ -226,9 +226,9 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         missedHeartbeats = 0;
         ActorRef<Command> self = getContext().getSelf();
         InstanceLog log = surroundings.logs().ofRoleHost(deployment, role).masking(code.mask());
+        List<String> command = RoleHostCommandLine.of(settings.roleHost(), heapMib, code.kind(), code.hasOwnActorSystem());
         process = RoleHostProcess.start(
-                new RoleHostLaunch(RoleHostCommandLine.of(settings.roleHost(), heapMib, code.kind()), settings.environment(),
-                        surroundings.workDirectory().resolve(deployment), code),
+                new RoleHostLaunch(command, settings.environment(), surroundings.workDirectory().resolve(deployment), code),
                 surroundings.room().admit(code.key(), code.options().sizing().resources()),
                 log, code.kind() == RoleKind.JOB ? surroundings.logs().of(code.key()).masking(code.mask()) : log,
                 new RoleHostExit(code.memoryMib(), heapMib),

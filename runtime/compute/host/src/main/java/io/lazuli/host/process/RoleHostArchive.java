@@ -78,7 +78,7 @@ public final class RoleHostArchive {
     /** It is killed at the timeout, which ends every wait for it. */
     private static Process start(List<String> jvmOptions, Path scratch) throws IOException {
         RoleHostSettings settings = new RoleHostSettings(TIMEOUT_MILLIS, TIMEOUT_MILLIS, TIMEOUT_MILLIS, "", jvmOptions);
-        Process jvm = new ProcessBuilder(RoleHostCommandLine.of(settings, PackageLimits.DEFAULT_MEMORY_MIB, RoleKind.WEB))
+        Process jvm = new ProcessBuilder(RoleHostCommandLine.of(settings, PackageLimits.DEFAULT_MEMORY_MIB, RoleKind.WEB, false))
                 .directory(scratch.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         CompletableFuture.delayedExecutor(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).execute(jvm::destroyForcibly);
         return jvm;

@@ -34,6 +34,8 @@ import org.slf4j.Logger;
 final class RoleHostCommandLine {
 
     private static final int METASPACE_MIB = 128;
+    /** Each instance loads its own copy of the libraries. Pekko HTTP's client alone takes 5 MiB. */
+    private static final int OWN_SYSTEM_METASPACE_MIB = 512;
     private static final int CODE_CACHE_MIB = 48;
     private static final int INITIAL_HEAP_MIB = 8;
     /** The young generation grows only in a full collection, and a small one is collected every few hundred commands. */
@@ -68,16 +70,20 @@ final class RoleHostCommandLine {
             "com.fasterxml.jackson.annotation.Nulls", "com.fasterxml.jackson.core.Versioned", "com.fasterxml.jackson.databind.Module",
             "com.fasterxml.jackson.datatype.jdk8.Jdk8Module", "com.fasterxml.jackson.datatype.jsr310.JavaTimeModule");
 
+    /** These jars come last, because an archive fits only a class path that begins with the one that it was recorded with. */
+    private static final List<String> OWN_SYSTEM_ANCHORS =
+            List.of("com.typesafe.sslconfig.ssl.SSLConfigSettings", "org.apache.pekko.stream.typed.javadsl.ActorFlow");
+
     private RoleHostCommandLine() {}
 
-    static List<String> of(RoleHostSettings settings, int heapMib, RoleKind kind) {
+    static List<String> of(RoleHostSettings settings, int heapMib, RoleKind kind, boolean ownActorSystem) {
         int initialMib = kind == RoleKind.ENTITY || kind == RoleKind.WORKFLOW ? INITIAL_BUSY_HEAP_MIB : INITIAL_HEAP_MIB;
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + heapMib + "m",
                 "-Xms" + Math.min(initialMib, heapMib) + "m",
                 "-XX:+UseSerialGC",
-                "-XX:MaxMetaspaceSize=" + METASPACE_MIB + "m",
+                "-XX:MaxMetaspaceSize=" + (ownActorSystem ? OWN_SYSTEM_METASPACE_MIB : METASPACE_MIB) + "m",
                 "-XX:ReservedCodeCacheSize=" + CODE_CACHE_MIB + "m",
                 "-XX:-UsePerfData",
                 "-XX:+ExitOnOutOfMemoryError",
@@ -109,7 +115,8 @@ final class RoleHostCommandLine {
             }
         }
         command.addAll(settings.jvmOptions());
-        command.addAll(List.of("-cp", settings.classPath().isEmpty() ? classPath() : settings.classPath(), RoleHostMain.class.getName()));
+        String classPath = settings.classPath().isEmpty() ? classPath(ownActorSystem) : settings.classPath();
+        command.addAll(List.of("-cp", classPath, RoleHostMain.class.getName()));
         return command;
     }
 
@@ -137,12 +144,16 @@ final class RoleHostCommandLine {
         return option.substring(option.indexOf('=') + 1);
     }
 
-    private static String classPath() {
+    private static String classPath(boolean ownActorSystem) {
         Set<String> jars = new LinkedHashSet<>();
         for (Class<?> anchor : ANCHORS) {
             jars.add(jarOf(anchor).toString());
         }
-        for (String anchor : PERSISTENCE_ANCHORS) {
+        List<String> named = new ArrayList<>(PERSISTENCE_ANCHORS);
+        if (ownActorSystem) {
+            named.addAll(OWN_SYSTEM_ANCHORS);
+        }
+        for (String anchor : named) {
             jars.add(jarOf(Class.forName(RoleHostMain.class.getModule(), anchor)).toString());
         }
         return String.join(File.pathSeparator, jars);

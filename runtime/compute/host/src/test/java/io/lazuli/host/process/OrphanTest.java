@@ -73,6 +73,6 @@ class OrphanTest {
     }
 
     private static List<String> command() {
-        return RoleHostCommandLine.of(new RoleHostSettings(60_000, 1_000, 15_000, "", List.of()), 32, RoleKind.WORKER);
+        return RoleHostCommandLine.of(new RoleHostSettings(60_000, 1_000, 15_000, "", List.of()), 32, RoleKind.WORKER, false);
     }
 }

@@ -1,0 +1,180 @@
+package io.lazuli.host.code;
+
+import io.lazuli.host.log.InstanceLog;
+import io.lazuli.host.packages.RoleClassLoader;
+import io.lazuli.spec.agent.Exits;
+import io.lazuli.support.actors.OwnSystemConfig;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+
+/**
+ * One run of an actor or entity role with {@code actor-system = own}. It starts the system when the role's code spawns its
+ * actor. The end of either ends the other, and the run ends after both.
+ */
+final class OwnSystemCode implements InstanceCode, CodeEvents {
+
+    private record End(String error, int exitCode) {}
+
+    private final CodeSpec spec;
+    private final InstanceContext context;
+    private final InstanceLog log;
+    private final CodeEvents events;
+    private final CompletableFuture<InstanceCode> code = new CompletableFuture<>();
+    private final CompletableFuture<End> codeEnded = new CompletableFuture<>();
+    /** Stays open if the run ends before it has a system. */
+    private final CompletableFuture<ActorSystem> system = new CompletableFuture<>();
+    private final CompletableFuture<Void> terminated = new CompletableFuture<>();
+    /** Why the system has begun to end before the code. Null if it has not. */
+    private final AtomicReference<String> systemError = new AtomicReference<>();
+    private final AtomicBoolean finished = new AtomicBoolean();
+
+    private OwnSystemCode(CodeSpec spec, InstanceContext context, InstanceLog log, CodeEvents events) {
+        this.spec = spec;
+        this.context = context;
+        this.log = log;
+        this.events = events;
+    }
+
+    /** @param starter starts the role's code with these events and this spawner, which it calls once on a thread that may block */
+    static InstanceCode start(
+            CodeSpec spec, InstanceContext context, InstanceLog log, CodeEvents events,
+            BiFunction<CodeEvents, Consumer<Behavior<RoleActorSupervisor.Command>>, InstanceCode> starter) {
+        OwnSystemCode run = new OwnSystemCode(spec, context, log, events);
+        run.code.complete(starter.apply(run, run::spawn));
+        return run;
+    }
+
+    @Override
+    public void stop() {
+        code.thenAccept(InstanceCode::stop);
+    }
+
+    @Override
+    public void end() {
+        code.thenAccept(InstanceCode::end);
+        giveUp();
+    }
+
+    @Override
+    public void ready() {
+        events.ready();
+    }
+
+    @Override
+    public void problem(String error) {
+        events.problem(OwnSystemErrors.withAdvice(error));
+    }
+
+    @Override
+    public void hung() {
+        events.hung();
+    }
+
+    @Override
+    public void ended(String error, boolean givenUp, int exitCode) {
+        End end = new End(error, exitCode);
+        codeEnded.complete(end);
+        system.thenAccept(ActorSystem::terminate);
+        if (!system.isDone() || (givenUp && !terminated.isDone())) {
+            finish(end, givenUp);
+        } else {
+            limitTermination();
+            terminated.thenRun(() -> finish(end, false));
+        }
+    }
+
+    private void spawn(Behavior<RoleActorSupervisor.Command> parent) {
+        RoleClassLoader loader = context.node().loader();
+        RoleOutput.threadsOf(loader, log);
+        try {
+            ActorSystem started = OwnSystemFactory.start(OwnSystemConfig.load(loader, spec.settings(), context.logger()), loader,
+                    error -> noteSystemError("a fatal error has ended the actor system: " + OwnSystemErrors.withCauses(error)));
+            started.getWhenTerminated().whenComplete((done, failure) -> systemTerminated());
+            system.complete(started);
+            CoordinatedShutdown.get(started).addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "stop-role", this::stopFirst);
+            Adapter.spawn(started, parent, OwnSystemConfig.PARENT_ACTOR);
+        } catch (Exception | LinkageError e) {
+            throw new IllegalStateException("the actor system cannot start with the package's application.conf and libraries: "
+                    + OwnSystemErrors.withCauses(e), e);
+        }
+    }
+
+    /** If the role or a library terminates the system, the role gets an orderly stop while its actors still live. */
+    private CompletionStage<Done> stopFirst() {
+        if (!codeEnded.isDone()) {
+            noteTermination();
+            limitTermination();
+            stop();
+        }
+        return codeEnded.thenApply(end -> Done.done());
+    }
+
+    private void systemTerminated() {
+        noteTermination();
+        terminated.complete(null);
+        if (!codeEnded.isDone()) {
+            code.thenAccept(InstanceCode::end);
+        }
+    }
+
+    private void noteTermination() {
+        if (!context.stopping()) {
+            noteSystemError("the role or one of its libraries has terminated the actor system");
+        }
+    }
+
+    private void noteSystemError(String error) {
+        if (!codeEnded.isDone() && systemError.compareAndSet(null, error)) {
+            log.write("ERROR", error);
+        }
+    }
+
+    /** The node limits only the stops that it has asked for. */
+    private void limitTermination() {
+        terminated.copy().orTimeout(spec.stopTimeoutMillis(), TimeUnit.MILLISECONDS).exceptionallyAsync(late -> {
+            end();
+            return null;
+        }, Thread::startVirtualThread);
+    }
+
+    private void giveUp() {
+        End end = codeEnded.getNow(new End("", Exits.NO_CODE));
+        String error = "the actor system did not stop in time and was given up";
+        if (!finished.get()) {
+            log.write("ERROR", error);
+        }
+        finish(end.error().isEmpty() ? new End(error, end.exitCode()) : end, true);
+    }
+
+    private void finish(End end, boolean givenUp) {
+        if (!finished.compareAndSet(false, true)) {
+            return;
+        }
+        if (context.node() != null) {
+            release(context.node().loader());
+        }
+        String error = systemError.get() == null ? end.error() : Errors.cut(systemError.get());
+        log.close();
+        events.ended(OwnSystemErrors.withAdvice(error), givenUp, end.exitCode());
+    }
+
+    private void release(RoleClassLoader loader) {
+        RoleOutput.forget(loader);
+        try {
+            loader.close();
+        } catch (IOException e) {
+            log.write("WARNING", "cannot close the role's class loader", e);
+        }
+    }
+}
