@@ -77,6 +77,11 @@ final class OwnSystemCode implements InstanceCode, CodeEvents {
     }
 
     @Override
+    public void blocked(String keys) {
+        events.blocked(keys);
+    }
+
+    @Override
     public void hung() {
         events.hung();
     }

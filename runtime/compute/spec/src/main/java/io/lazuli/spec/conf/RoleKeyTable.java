@@ -455,7 +455,8 @@ public final class RoleKeyTable {
             key("actor-system", choice(List.of(false, true), "shared", "own"),
                     "With `own` each run has a system with the package's Pekko libraries and its `application.conf`.")
                     .addedTo(MORE_OPTIONS, "ownActorSystem", FormatLevel.ACTORS).with(TO_ROLE_HOST)
-                    .only(BEHAVIORS, new KeyScope("not with `isolation = node`", role -> role.spec().isolation() != Isolation.NODE,
+                    .only(BEHAVIORS, new KeyScope("not with `isolation = node`",
+                            role -> role.spec().isolation() != Isolation.NODE,
                             "is not for isolation = node, where the role runs in the node's own system; remove one of them")),
             key("changed-values", choice(List.of(false, true), "warn", "reject"),
                     "What happens to an event or a state that would come back changed after a recovery.")
