@@ -183,7 +183,7 @@ class ActorRoleIT {
     }
 
     private static JsonNode inspect(String instance) {
-        return cloud.command("ask", instance, "{\"type\": \"Inspect\"}", "--timeout", "120").json();
+        return cloud.command("ask", instance, "{\"type\": \"Inspect\"}", "--timeout", "25").json();
     }
 
     @Test
@@ -256,16 +256,17 @@ class ActorRoleIT {
         return cloud.command("database", "query", "shop", sql, "--csv").text().lines().reduce("", (before, last) -> last);
     }
 
-    /** Compiles the shop against the distribution, and packs it with Pekko HTTP and the JDBC driver. */
+    /** Compiles the shop, and packs it with Pekko HTTP and the JDBC driver. */
     private static String shop(int version) throws IOException {
-        List<Path> libraries = jarsIn(LIBRARIES, "pekko/.*|boot/postgresql.*");
+        List<Path> libraries = libraries();
         Path classes = Files.createDirectories(files.resolve("classes"));
-        String classPath = Stream.concat(jarsIn(LazuliCloud.launcher().resolveSibling("../lib"), "[^/]*").stream(), libraries.stream())
-                .map(Path::toString).collect(Collectors.joining(":"));
+        String classPath = libraries.stream().map(Path::toString)
+                .collect(Collectors.joining(":", System.getProperty("java.class.path") + ":", ""));
         assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "--release", "21", "-nowarn", "-proc:none",
                 "-d", classes.toString(), "-cp", classPath, SOURCES + "/Orders.java", SOURCES + "/Ledger.java"));
         String file = TestPackage.of(SHOP.formatted(serviceUrl(), version)).write(files.resolve("shop-" + version + ".jar"));
-        try (FileSystem jar = FileSystems.newFileSystem(Path.of(file)); Stream<Path> compiled = Files.list(classes.resolve("shop"))) {
+        try (FileSystem jar = FileSystems.newFileSystem(Path.of(file));
+                Stream<Path> compiled = Files.list(classes.resolve("shop"))) {
             Files.copy(SOURCES.resolve("application.conf"), jar.getPath("application.conf"));
             copy(compiled.toList(), jar.getPath("shop"));
             copy(libraries, jar.getPath("lib"));
@@ -280,9 +281,9 @@ class ActorRoleIT {
         }
     }
 
-    private static List<Path> jarsIn(Path folder, String pattern) throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
-            return all.filter(file -> folder.relativize(file).toString().matches("(" + pattern + ")(?<=\\.jar)")).sorted().toList();
+    private static List<Path> libraries() throws IOException {
+        try (Stream<Path> all = Files.walk(LIBRARIES)) {
+            return all.filter(file -> LIBRARIES.relativize(file).toString().matches("pekko/.+|boot/postgresql.+")).toList();
         }
     }
 }
