@@ -42,13 +42,15 @@ public final class TestActor<M> extends TestInstance {
     private record End() {}
 
     private final ActorSystem<Void> system;
+    private final TypeWarnings warnings;
     private volatile ActorRef<M> actor;
     private volatile Mailbox mailbox;
     private volatile boolean terminated;
     private volatile Throwable cause;
 
-    TestActor(TestContext context, ActorSystem<Void> system) {
+    TestActor(TestContext context, ActorSystem<Void> system, TypeWarnings warnings) {
         super(context);
+        this.warnings = warnings;
         this.system = system;
     }
 
@@ -123,7 +125,7 @@ public final class TestActor<M> extends TestInstance {
     private Behavior<M> persistent(ActorRole<M> role) {
         Json json = context.node().json;
         PersistenceScope scope = new PersistenceScope(request -> context.node().store((JournalRequest) request),
-                CopyRequest.ACTOR, new PayloadCodec(system, () -> json, role, new TypeWarnings(context.logger())),
+                CopyRequest.ACTOR, new PayloadCodec(system, () -> json, role, warnings),
                 system.executionContext());
         return mailbox.around(PersistenceScopes.within(scoped -> scope, role.behavior(context).unsafeCast())).unsafeCast();
     }

@@ -14,6 +14,7 @@ import io.lazuli.support.link.JournalRequest;
 import io.lazuli.support.link.Reply;
 import io.lazuli.support.link.Request;
 import io.lazuli.support.link.RequestException;
+import io.lazuli.support.persistence.TypeWarnings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -45,11 +46,11 @@ public final class TestEntities<C> extends TestInstance {
     private long copies;
     private boolean closed;
 
-    TestEntities(TestContext context, Supplier<? extends EntityRole<C>> role) {
+    TestEntities(TestContext context, Supplier<? extends EntityRole<C>> role, TypeWarnings warnings) {
         super(context);
         this.roleClass = role.get().getClass();
         this.host = new EntityHost(new EntityHost.Needs(role::get, Commands.of(roleClass), context.node().json, context,
-                this::store, behavior -> behavior, problem -> {}, clock::millis, false));
+                this::store, behavior -> behavior, problem -> {}, clock::millis, false, warnings));
     }
 
     /** What any role of the deployment would get. */

@@ -10,6 +10,7 @@ import io.lazuli.role.WorkflowRole;
 import io.lazuli.role.delivery.QueueOptions;
 import io.lazuli.support.database.JdbcDatabase;
 import io.lazuli.support.entity.QueueFeed;
+import io.lazuli.support.persistence.TypeWarnings;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -38,6 +39,7 @@ public final class TestRole {
     private long retryDelayMillis = QueueOptions.NONE.retryDelayMillis();
     private boolean base64;
     private boolean holdsOnException;
+    private boolean rejectsChangedValues;
 
     TestRole(TestCloud cloud, String name) {
         this.cloud = cloud;
@@ -104,6 +106,12 @@ public final class TestRole {
         return this;
     }
 
+    /** As {@code changed-values = reject} of an actor or entity role. Without it, {@link TestInstance#logs} has a warning. */
+    public TestRole rejectChangedValues() {
+        rejectsChangedValues = true;
+        return this;
+    }
+
     /** Starts a worker. */
     public TestInstance start(WorkerRole role) {
         return started(new TestInstance(context(Optional.empty())), role);
@@ -123,9 +131,9 @@ public final class TestRole {
 
     /** Starts an actor role. It takes commands from a queue if {@link #queue} has named one. */
     public <M> TestActor<M> start(ActorRole<M> role) {
-        TestActor<M> actor = new TestActor<>(context(Optional.empty()), cloud.actors().system());
-        return started(actor,
-                actor.running(role, queueNamed ? Optional.of(feed -> handlers(feed, actor.context)) : Optional.empty()));
+        TestContext context = context(Optional.empty());
+        TestActor<M> actor = new TestActor<>(context, cloud.actors().system(), warnings(context));
+        return started(actor, actor.running(role, queueNamed ? Optional.of(feed -> handlers(feed, context)) : Optional.empty()));
     }
 
     /**
@@ -138,7 +146,7 @@ public final class TestRole {
         if (context.number > 0) {
             throw new IllegalStateException("the entity role '" + name + "' runs already");
         }
-        TestEntities<C> entities = new TestEntities<>(context, role);
+        TestEntities<C> entities = new TestEntities<>(context, role, warnings(context));
         QueueFeed feed = new QueueFeed(context.node().client, context.node().json);
         return started(entities, entities.running(queueNamed ? Optional.of(handlers(feed, context)) : Optional.empty()));
     }
@@ -162,6 +170,10 @@ public final class TestRole {
         QueueOptions options = new QueueOptions(
                 queue, concurrency, maxAttempts, base64, retryDelayMillis, QueueOptions.NONE.visibilityTimeoutMillis());
         return new QueueHandlers(role, options.withName(role.queueName(context).orElse(queue)), context);
+    }
+
+    private TypeWarnings warnings(TestContext context) {
+        return new TypeWarnings(context.logger(), status -> {}, rejectsChangedValues);
     }
 
     static void checkRange(String what, long value, long min, long max) {

@@ -1,6 +1,7 @@
 package io.lazuli.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
@@ -8,7 +9,10 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.lazuli.role.ActorRole;
+import io.lazuli.role.EntityContext;
+import io.lazuli.role.EntityException;
 import io.lazuli.role.EntityRef;
+import io.lazuli.role.EntityRole;
 import io.lazuli.role.EventUpgrade;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.StoredEvent;
@@ -35,6 +39,8 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
+import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -125,6 +131,66 @@ class PersistenceTest {
         }
     }
 
+    static class Price {
+        long cents = 100;
+    }
+
+    static final class Discounted extends Price {
+        long off = 30;
+    }
+
+    record Ordered(Price price) {}
+
+    /** Its events are sound, but its state holds a subclass. It deletes the events behind each snapshot. */
+    static final class Till implements EntityRole<Store> {
+        @Override
+        public Behavior<Store> behavior(EntityContext<Store> context) {
+            return new EventSourcedBehavior<Store, String, Ordered>(context.persistenceId()) {
+                @Override
+                public Ordered emptyState() {
+                    return new Ordered(new Discounted());
+                }
+
+                @Override
+                public CommandHandler<Store, String, Ordered> commandHandler() {
+                    return (state, store) -> Effect().persist(Stream.ofNullable(store.event()).map(String::valueOf).toList())
+                            .thenReply(store.replyTo(), next -> List.of(next.price().getClass().getSimpleName()));
+                }
+
+                @Override
+                public EventHandler<Ordered, String> eventHandler() {
+                    return (state, event) -> state;
+                }
+
+                @Override
+                public RetentionCriteria retentionCriteria() {
+                    return RetentionCriteria.snapshotEvery(1, 1).withDeleteEventsOnSnapshot();
+                }
+            };
+        }
+    }
+
+    static final class Latest implements EntityRole<Store> {
+        @Override
+        public Behavior<Store> behavior(EntityContext<Store> context) {
+            return new DurableStateBehavior<Store, Object>(context.persistenceId()) {
+                @Override
+                public Object emptyState() {
+                    return "";
+                }
+
+                @Override
+                public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<Store, Object> commandHandler() {
+                    return (state, store) -> Effect().persist(new Ordered(new Discounted()))
+                            .thenReply(store.replyTo(), next -> List.of());
+                }
+            };
+        }
+    }
+
+    private static final String LOST_SUBCLASS =
+            "Ordered.price holds Discounted but comes back as Price; declare the exact class, or a sealed interface";
+
     private final TestCloud cloud = new TestCloud();
 
     @AfterEach
@@ -168,6 +234,62 @@ class PersistenceTest {
     }
 
     @Test
+    void aLostSubclassIsWarnedOfOnceAndStoredAsEver() {
+        TestActor<Store> diary = cloud.role("diary").start(new Diary());
+        store(diary, new Ordered(new Price()));
+        assertEquals(List.of(), diary.logs());
+        store(diary, new Ordered(new Discounted()));
+        store(diary, new Ordered(new Discounted()));
+
+        assertEquals(List.of(Ordered.class.getName() + " changes in a recovery: " + LOST_SUBCLASS), diary.logs());
+        assertEquals(Ordered.class.getName() + " {\"price\":{\"cents\":100,\"off\":30}}",
+                cloud.journal("diary").events().getLast());
+    }
+
+    @Test
+    void aRoleThatRejectsChangedValuesStoresNoEventOfThatWrite() {
+        TestActor<Store> diary = cloud.role("diary").rejectChangedValues().start(new Diary());
+        store(diary, new Ordered(new Price()));
+        diary.tell(new Store(new Ordered(new Discounted()), null));
+
+        assertFails(diary, "cannot be stored as JSON: " + LOST_SUBCLASS);
+        assertEquals(1, cloud.journal("diary").events().size());
+    }
+
+    @Test
+    void aRejectedSnapshotLeavesTheEntityRunningAndItsEventsInPlace() {
+        TestEntities<Store> tills = cloud.role("till").rejectChangedValues().startEntities(Till::new);
+        List.of(1L, 2L, 3L).forEach(event -> store(tills.ref("k"), event));
+        tills.restart("k");
+
+        assertEquals(List.of("Discounted"), store(tills.ref("k"), null));
+        assertEquals(3, tills.journal("k").events().size());
+        assertEquals(List.of(Ordered.class.getName() + " is not stored: " + LOST_SUBCLASS), tills.logs());
+    }
+
+    @Test
+    void allKeysOfAnInstanceShareOneWarningOfTheirSnapshots() {
+        TestEntities<Store> tills = cloud.role("till").startEntities(Till::new);
+        List.of("a", "b").forEach(key -> store(tills.ref(key), 1L));
+        tills.restart("a");
+
+        assertEquals(List.of("Price"), store(tills.ref("a"), null));
+        assertEquals(List.of(Ordered.class.getName() + " changes in a recovery: " + LOST_SUBCLASS), tills.logs());
+    }
+
+    @Test
+    void aDurableStateThatWouldChangeIsWarnedOfOrRejected() {
+        TestEntities<Store> warning = cloud.role("warning").startEntities(Latest::new);
+        store(warning.ref("k"), null);
+        assertEquals(List.of(Ordered.class.getName() + " changes in a recovery: " + LOST_SUBCLASS), warning.logs());
+
+        TestEntities<Store> rejecting = cloud.role("rejecting").rejectChangedValues().startEntities(Latest::new);
+        String message = assertThrows(EntityException.class, () -> store(rejecting.ref("k"), null)).getMessage();
+        assertTrue(message.contains(LOST_SUBCLASS), message);
+        assertEquals(List.of(), rejecting.journal("k").events());
+    }
+
+    @Test
     void newCodeReadsWhatOldCodeWrote() {
         cloud.journal("diary").add(Added.class.getName(), "{\"thing\": \"pen\", \"colour\": \"red\"}")
                 .add("shop.Put", "{\"what\": \"book\"}");
@@ -205,6 +327,10 @@ class PersistenceTest {
 
     private static List<Object> store(TestActor<Store> diary, Object event) {
         return diary.ask(replyTo -> new Store(event, replyTo));
+    }
+
+    private static List<Object> store(EntityRef<Store> key, Object event) {
+        return key.call(replyTo -> new Store(event, replyTo), Duration.ofSeconds(15));
     }
 
     private void assertFails(TestActor<Store> diary, String reason) {

@@ -147,6 +147,7 @@ class EntityIT {
             cloud.command("deploy", jar, "--set", "ledger.version=3", "--pause-after", "1");
             Await.until("the key runs new code", () -> post("new", "{\"type\": \"Append\"}").contains("\"version\":3"));
             cloud.command("ask", "shop/ledger/new", "{\"type\": \"Innovate\"}", "--timeout", "25");
+            Await.until("ps warns of the event", () -> cloud.command("ps", "shop").text().contains("Novelty.tags holds"));
             String refusal = cloud.run("rollback", "shop").error();
             assertTrue(refusal.contains("cannot read the stored " + LedgerRole.Novelty.class.getName()), refusal);
             cloud.command("resume", "shop");

@@ -9,8 +9,10 @@ import io.lazuli.role.WorkerRole;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -49,7 +51,8 @@ public final class LedgerRole implements EntityRole<LedgerRole.Command> {
 
     record Entry(int id) {}
 
-    public record Novelty() {}
+    /** It gets a set, which comes back as a list. */
+    public record Novelty(Collection<String> tags) {}
 
     /** Says who it is. */
     public static final class Greeter implements ActorRole<Relay> {
@@ -100,7 +103,7 @@ public final class LedgerRole implements EntityRole<LedgerRole.Command> {
                     case Fill fill -> Effect().persist(Collections.<Object>nCopies(fill.events(), new Entry(0)));
                     case Later later -> Effect().none().thenRun(
                             () -> context.remind("later", new Append(later.id(), null), Duration.ofSeconds(later.seconds())));
-                    case Innovate innovate -> Effect().persist(new Novelty());
+                    case Innovate innovate -> Effect().persist(new Novelty(Set.of("new")));
                     case Relay relay ->
                             Effect().none().thenRun(() -> context.instance().actor("greeter", relay.index()).tell(relay));
                 };

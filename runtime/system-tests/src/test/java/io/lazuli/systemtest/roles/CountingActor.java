@@ -1,12 +1,15 @@
 package io.lazuli.systemtest.roles;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.lazuli.role.ActorRole;
 import io.lazuli.role.RoleContext;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -25,6 +28,11 @@ public final class CountingActor implements ActorRole<String> {
     static final class Started {
         private final Instant at;
         private final int by;
+        /** This would be named too if its annotation were not seen. */
+        @JsonIgnore
+        private final long madeAtNanos = System.nanoTime();
+        /** The set comes back as a list. */
+        private Collection<String> tags = Set.of("a");
 
         @JsonCreator
         Started(@JsonProperty("at") Instant at, @JsonProperty("by") int by) {

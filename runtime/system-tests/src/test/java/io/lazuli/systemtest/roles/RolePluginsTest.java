@@ -70,7 +70,8 @@ class RolePluginsTest {
         Note role = new Note("its class loader finds the events");
         Json json = new JacksonJson(Note.class.getClassLoader(), (name, key) -> null);
         scope = new PersistenceScope(request -> node.serve((JournalRequest) request), CopyRequest.ACTOR,
-                new PayloadCodec(kit.system(), () -> json, role, new TypeWarnings(System.getLogger("cart"))), executor);
+                new PayloadCodec(kit.system(), () -> json, role,
+                        new TypeWarnings(System.getLogger("cart"), status -> {}, false)), executor);
     }
 
     @AfterAll

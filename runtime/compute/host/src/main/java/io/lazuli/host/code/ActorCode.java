@@ -97,7 +97,8 @@ final class ActorCode implements InstanceCode {
                 mailbox = new Mailbox(() -> Commands.of(role.getClass()), node::json, NodeAccess::nowMillis);
                 Behavior<Object> behavior = mailbox.around(PersistenceScopes.within(actor -> new PersistenceScope(
                         node.link(), CopyRequest.ACTOR,
-                        new PayloadCodec(actor.getSystem(), node::json, role, new TypeWarnings(context.logger())),
+                        new PayloadCodec(actor.getSystem(), node::json, role, new TypeWarnings(
+                                context.logger(), events::problem, spec.codeOptions().getBoolean("rejectsChangedValues"))),
                         actor.getExecutionContext()), role.behavior(context)));
                 if (takesQueue()) {
                     Commands.of(role.getClass());

@@ -9,6 +9,7 @@ import io.lazuli.support.entity.Commands;
 import io.lazuli.support.entity.EntityHost;
 import io.lazuli.support.entity.QueueFeed;
 import io.lazuli.support.link.EntityRequest;
+import io.lazuli.support.persistence.TypeWarnings;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,8 +55,10 @@ final class EntityWorker implements WorkerRole {
             EntityWorker worker = new EntityWorker(context, new EntityHost(new EntityHost.Needs(
                     () -> newRole(type), Commands.of(type), node.json(), context, node.link(),
                     behavior -> RoleActorSupervisor.scoped(behavior, type.getClassLoader(), log, () -> {}),
-                    new Problems(events), NodeAccess::nowMillis, spec.codeOptions().getBoolean("entity.pipelined")), calls),
-                    spawner, code);
+                    new Problems(events), NodeAccess::nowMillis, spec.codeOptions().getBoolean("entity.pipelined"),
+                    // Each warning comes once, so it bypasses the rate limit, which could drop it.
+                    new TypeWarnings(context.logger(), events::problem, spec.codeOptions().getBoolean("rejectsChangedValues"))),
+                    calls), spawner, code);
             List<String> http = spec.codeOptions().getStringList("entity.httpCommands");
             if (!http.isEmpty()) {
                 worker.sources.add(

@@ -46,7 +46,8 @@ public final class EntityHost implements Endpoint {
      */
     public record Needs(
             Callable<?> roles, Commands commands, Json json, RoleContext instance, Endpoint node,
-            UnaryOperator<Behavior<Object>> scope, Consumer<String> problems, LongSupplier nowMillis, boolean pipelined) {}
+            UnaryOperator<Behavior<Object>> scope, Consumer<String> problems, LongSupplier nowMillis, boolean pipelined,
+            TypeWarnings warnings) {}
 
     private sealed interface Command {}
 
@@ -56,7 +57,6 @@ public final class EntityHost implements Endpoint {
 
     private final KeyCallObserver observer;
     private final Needs needs;
-    private final TypeWarnings warnings;
     private final CompletableFuture<ActorRef<Command>> parent = new CompletableFuture<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final Map<Long, Mailbox> mailboxes = new ConcurrentHashMap<>();
@@ -69,7 +69,6 @@ public final class EntityHost implements Endpoint {
     public EntityHost(Needs needs, KeyCallObserver observer) {
         this.observer = observer;
         this.needs = needs;
-        this.warnings = new TypeWarnings(needs.instance().logger());
     }
 
     /** The id of a key. It names nothing in the store, where a key's rows are found by role and key. */
@@ -138,7 +137,7 @@ public final class EntityHost implements Endpoint {
             EntityRole<Object> role = (EntityRole<Object>) needs.roles().call();
             Executor executor = observer.around(copy.key(), context.getExecutionContext());
             PersistenceScope scope = new PersistenceScope(copy::askJournal, copy.copy(),
-                    new PayloadCodec(context.getSystem(), needs::json, role, warnings),
+                    new PayloadCodec(context.getSystem(), needs::json, role, needs.warnings()),
                     copy.pipeline().map(pipeline -> Outgoing.executor(pipeline, executor)).orElse(executor));
             return PersistenceScopes.within(actor -> scope, role.behavior(copy));
         }));

@@ -36,7 +36,7 @@ public final class PayloadCodec {
         this.warnings = warnings;
     }
 
-    /** What could not be read again is refused now, and not at the next recovery. */
+    /** What could not be read again is refused now, and not at the next recovery. What would change is warned of or refused. */
     Payload write(Object value) {
         if (PLAIN.contains(value.getClass()) || value.getClass().getName().startsWith("org.apache.pekko.")) {
             Serializer serializer = serialization.findSerializerFor(value);
@@ -50,7 +50,7 @@ public final class PayloadCodec {
             if ((CONTAINERS.contains(type) || type.getTypeParameters().length > 0) && !value.equals(again)) {
                 throw new IllegalArgumentException("its elements would lose their class; put it into a record");
             }
-            warnings.check(type);
+            warnings.check(type, value, again, bytes.length);
             return new Payload(Payload.JSON, type.getName(), bytes);
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             throw new IllegalArgumentException(type.getName() + " cannot be stored as JSON: " + reason(e), e);
@@ -83,11 +83,14 @@ public final class PayloadCodec {
         return Class.forName(type, false, role.getClass().getClassLoader());
     }
 
-    /** The classes behind {@code List.of} and its like cannot be made by others. */
     private static Class<?> typeOf(Object value) {
-        Class<?> type = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
+        return publicTypeOf(value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass());
+    }
+
+    /** The classes behind {@code List.of} and its like cannot be made by others. */
+    static Class<?> publicTypeOf(Class<?> type) {
         return Modifier.isPublic(type.getModifiers()) ? type
-                : CONTAINERS.stream().filter(container -> container.isInstance(value)).findFirst().orElse(type);
+                : CONTAINERS.stream().filter(container -> container.isAssignableFrom(type)).findFirst().orElse(type);
     }
 
     private static String reason(Throwable failure) {

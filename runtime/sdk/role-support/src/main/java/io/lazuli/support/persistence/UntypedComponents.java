@@ -4,7 +4,6 @@ import java.io.Serializable;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
@@ -37,6 +36,10 @@ final class UntypedComponents {
         return List.copyOf(search.found);
     }
 
+    static String nameOf(Field component) {
+        return component.getDeclaringClass().getSimpleName() + "." + component.getName();
+    }
+
     /** A type variable is judged where it gets its argument. */
     private void visit(Type type, String component) {
         switch (type) {
@@ -64,9 +67,8 @@ final class UntypedComponents {
             return;
         }
         for (Field field : type.getDeclaredFields()) {
-            boolean isStored = (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0 && !field.isSynthetic();
-            if (isStored && !isSettled(field, SETTLING_ANNOTATIONS)) {
-                visit(field.getGenericType(), type.getSimpleName() + "." + field.getName());
+            if (ValueShape.isStored(field) && !isSettled(field, SETTLING_ANNOTATIONS)) {
+                visit(field.getGenericType(), nameOf(field));
             }
         }
         Optional.ofNullable(type.getSuperclass()).ifPresent(this::visitFields);

@@ -21,12 +21,15 @@ import io.lazuli.support.link.Reply;
 import io.lazuli.support.link.Request;
 import io.lazuli.support.link.RequestException;
 import io.lazuli.support.persistence.PersistenceScopes;
+import io.lazuli.support.persistence.TypeWarnings;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -66,6 +69,9 @@ class PipelinedWritesTest {
 
     record Get(ActorRef<Integer> replyTo) implements Command {}
 
+    /** A set comes back as a list. */
+    record Tagged(Collection<String> tags) {}
+
     private record Asked(String text, CompletableFuture<Reply> reply) {}
 
     private final BlockingQueue<Asked> asked = new LinkedBlockingQueue<>();
@@ -79,15 +85,17 @@ class PipelinedWritesTest {
     final class Counter implements EntityRole<Command> {
         @Override
         public Behavior<Command> behavior(EntityContext<Command> context) {
-            return new EventSourcedBehavior<Command, String, Integer>(context.persistenceId()) {
+            return new EventSourcedBehavior<Command, Object, Integer>(context.persistenceId()) {
                 @Override
                 public Integer emptyState() {
                     return 0;
                 }
 
                 @Override
-                public CommandHandler<Command, String, Integer> commandHandler() {
+                public CommandHandler<Command, Object, Integer> commandHandler() {
                     return (count, command) -> switch (command) {
+                        case Add add when add.then().equals("change") ->
+                                Effect().persist(new Tagged(Set.of("a"))).thenReply(add.replyTo(), now -> now);
                         case Add add -> Effect().persist("added").thenRun(() -> after(add, context))
                                 .thenReply(add.replyTo(), now -> now);
                         case Get get -> Effect().none().thenRun(() -> handled.release()).thenReply(get.replyTo(), now -> now);
@@ -95,7 +103,7 @@ class PipelinedWritesTest {
                 }
 
                 @Override
-                public EventHandler<Integer, String> eventHandler() {
+                public EventHandler<Integer, Object> eventHandler() {
                     return (count, event) -> count + 1;
                 }
 
@@ -120,7 +128,8 @@ class PipelinedWritesTest {
     @BeforeEach
     void activate() throws InterruptedException {
         host = new EntityHost(new EntityHost.Needs(Counter::new, Commands.of(Counter.class), json, instance(), this::ask,
-                behavior -> behavior, problem -> {}, () -> 0, true));
+                behavior -> behavior, problem -> {}, () -> 0, true,
+                new TypeWarnings(System.getLogger("counter"), status -> {}, true)));
         system.systemActorOf(host.behavior(), UUID.randomUUID().toString(), Props.empty());
         ended = host.ask(new CopyRequest.Activate(COPY, "k")).toCompletableFuture();
         expect("LoadSnapshot").complete(new Reply.Snapshot(Optional.empty()));
@@ -146,6 +155,18 @@ class PipelinedWritesTest {
         assertFalse(answers.stream().skip(1).anyMatch(CompletableFuture::isDone));
         gathered.complete(Reply.DONE);
         assertEquals(List.of("1", "2", "3", "3"), answers.stream().map(PipelinedWritesTest::text).toList());
+    }
+
+    @Test
+    void aChangedValueIsRejectedBeforeItIsAcknowledgedAndEarlierWritesStillCommit() throws InterruptedException {
+        CompletableFuture<Reply> sound = add("");
+        handled.acquire();
+        CompletableFuture<Reply> changed = add("change");
+        expect("events 1-1").complete(Reply.DONE);
+        expect("no events").complete(Reply.DONE);
+        assertEquals("1", text(sound));
+        assertTrue(text(changed).contains("Tagged.tags holds"), text(changed));
+        assertTrue(((Reply.Ended) ended.join()).error().contains("changed-values = reject"));
     }
 
     @Test
@@ -289,6 +310,7 @@ class PipelinedWritesTest {
 
     private CompletionStage<Reply> ask(Request request) {
         return note(switch (request) {
+            case JournalRequest.WriteEvents write when write.events().isEmpty() && !write.replace() -> "no events";
             case JournalRequest.WriteEvents write -> (write.replace() ? "state " : "events ") + write.firstSequenceNr() + "-"
                     + write.lastSequenceNr()
                     + (write.replace() ? " " + write.events().stream().map(JournalEntry::sequenceNr).toList() : "");
