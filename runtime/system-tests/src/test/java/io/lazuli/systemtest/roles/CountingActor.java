@@ -30,9 +30,9 @@ public final class CountingActor implements ActorRole<String> {
         private final int by;
         /** This would be named too if its annotation were not seen. */
         @JsonIgnore
-        private final long madeAtNanos = System.nanoTime();
+        final long madeAtNanos = System.nanoTime();
         /** The set comes back as a list. */
-        private Collection<String> tags = Set.of("a");
+        Collection<String> tags = Set.of("a");
 
         @JsonCreator
         Started(@JsonProperty("at") Instant at, @JsonProperty("by") int by) {

@@ -58,8 +58,7 @@ class PersistenceIT {
         round++;
         cloud.command("deploy", jar, "--name", name, "--set", "hosted.round=" + round, "--set", "trusted.round=" + round);
         awaitStarts(name, starts);
-        Supplier<List<String>> errors =
-                () -> cloud.admin().get("/deployments/" + name + "/instances").findValuesAsText("lastError");
+        Supplier<List<String>> errors = () -> cloud.command("ps", name, "--json").json().findValuesAsText("lastError");
         String warning = "warning: " + CountingActor.Started.class.getName() + " changes in a recovery: Started.tags holds";
         Await.until(() -> "both instances warn: " + errors.get(), Await.PATIENCE,
                 () -> errors.get().stream().filter(error -> error.startsWith(warning)).count() == 2);

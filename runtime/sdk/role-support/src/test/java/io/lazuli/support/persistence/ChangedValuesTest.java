@@ -84,7 +84,7 @@ class ChangedValuesTest {
     }
 
     static final class Masked {
-        private String pin = "1234567";
+        String pin = "1234567";
 
         public String getPin() {
             return "***";
@@ -170,7 +170,7 @@ class ChangedValuesTest {
     /** Only its text is stored. It keeps its hash and the spelling that it was made of. */
     static class Code {
         private final String text;
-        private final String spelling;
+        final String spelling;
         private int hash;
 
         Code(String spelling) {
@@ -340,8 +340,8 @@ class ChangedValuesTest {
     @Test
     void valuesThatJsonKeepsAreNotNamed() {
         assertSame(new Exact(new Box<>(1L), Map.of(1L, 0.1f, 2L, Float.NaN), new double[] {0.1, -0.0}, new BigDecimal("1.10"),
-                ZonedDateTime.parse("2030-10-27T02:30+01:00[Europe/Berlin]"), new byte[] {1}, OffsetDateTime.MAX, ZoneId.of("UTC"),
-                EnumSet.allOf(TimeUnit.class), -0.0, Double.NaN));
+                ZonedDateTime.parse("2030-10-27T02:30+01:00[Europe/Berlin]"), new byte[] {1}, OffsetDateTime.MAX,
+                ZoneId.of("UTC"), EnumSet.allOf(TimeUnit.class), -0.0, Double.NaN));
         assertSame(new References(client.ref("cart", "a/b"), Map.of(client.ref("cart", "c"), 1),
                 JsonNodeFactory.instance.objectNode().put("long", 1L).put("double", 0.5)));
     }
