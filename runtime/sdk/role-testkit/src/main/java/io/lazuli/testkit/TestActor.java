@@ -18,7 +18,6 @@ import io.lazuli.support.persistence.PersistenceScope;
 import io.lazuli.support.persistence.PersistenceScopes;
 import io.lazuli.support.persistence.TypeWarnings;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -27,7 +26,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
-import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -94,7 +93,7 @@ public final class TestActor<M> extends TestInstance {
 
             @Override
             public void onStart(RoleContext given) throws InterruptedException {
-                parent = system.systemActorOf(parentOf(persistent(role)), "role-" + UUID.randomUUID(), Props.empty());
+                parent = context.actors().spawn(parentOf(persistent(role)));
                 clock.park(() -> actor != null);
             }
 
@@ -154,6 +153,15 @@ public final class TestActor<M> extends TestInstance {
                     mailbox.end(cause == null ? "" : PersistenceFailures.describe(cause));
                 });
                 return Behaviors.stopped();
+            }).onSignal(PostStop.class, signal -> {
+                // The role may have terminated the system.
+                clock.change(() -> {
+                    if (!terminated) {
+                        terminated = true;
+                        mailbox.end("");
+                    }
+                });
+                return Behaviors.same();
             }).build();
         });
     }

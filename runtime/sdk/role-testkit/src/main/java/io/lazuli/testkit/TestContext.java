@@ -44,6 +44,8 @@ final class TestContext implements RoleContext {
     private final List<RoleDatabase> databases;
     private final TestLog log;
     private TestNode node;
+    /** Null unless the role has a system of its own. */
+    private volatile TestActors ownActors;
     private final CompletableFuture<Void> stopped = new Stopped();
     /** Guarded by the clock. */
     private final Set<Thread> interruptible = new HashSet<>();
@@ -220,6 +222,21 @@ final class TestContext implements RoleContext {
             node = new TestNode(cloud);
         }
         return node;
+    }
+
+    void startOwnActors() {
+        ownActors = TestActors.own(cloud.clock, this);
+    }
+
+    TestActors actors() {
+        return ownActors != null ? ownActors : cloud.actors();
+    }
+
+    void closeOwnActors() throws InterruptedException {
+        if (ownActors != null) {
+            spareThisThread();
+            ownActors.closeFromRole();
+        }
     }
 
     int exitCode() {

@@ -20,13 +20,11 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apache.pekko.actor.typed.Props;
 
 /**
  * The instance of an entity role. Its reminders follow {@link TestCloud#advance}, and a key sleeps after 2 min without a command.
@@ -87,7 +85,13 @@ public final class TestEntities<C> extends TestInstance {
         return new WorkerRole() {
             @Override
             public void onStart(RoleContext given) throws Exception {
-                context.cloud.actors().system().systemActorOf(host.behavior(), "role-" + UUID.randomUUID(), Props.empty());
+                context.actors().spawn(host.behavior());
+                host.stopped().thenRun(() -> {
+                    if (!context.stopping()) {
+                        fail(new IllegalStateException("the role has terminated the actor system"));
+                        context.stop();
+                    }
+                });
                 if (queue.isPresent()) {
                     queue.get().onStart(given);
                 }

@@ -73,6 +73,7 @@ public class TestInstance {
     void start(WorkerRole code) {
         context.start(() -> {
             guarded(() -> live(code));
+            guarded(context::closeOwnActors);
             guarded(context::close);
             ended = true;
         });
@@ -117,7 +118,7 @@ public class TestInstance {
         }
     }
 
-    private void fail(Throwable thrown) {
+    void fail(Throwable thrown) {
         if (failure == null && !context.hasCrashed()) {
             failure = thrown;
             context.logger().log(System.Logger.Level.ERROR, "failed", thrown);

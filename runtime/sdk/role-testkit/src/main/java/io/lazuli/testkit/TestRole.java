@@ -38,6 +38,7 @@ public final class TestRole {
     private int maxAttempts = QueueOptions.NONE.maxAttempts();
     private long retryDelayMillis = QueueOptions.NONE.retryDelayMillis();
     private boolean base64;
+    private boolean ownActorSystem;
     private boolean holdsOnException;
     private boolean rejectsChangedValues;
 
@@ -94,6 +95,15 @@ public final class TestRole {
         return this;
     }
 
+    /**
+     * As {@code actor-system = own} of an actor or entity role. Each instance gets a system with the {@code application.conf} and
+     * the {@code reference.conf} files of the class path. If those are broken, its start throws the cause.
+     */
+    public TestRole ownActorSystem() {
+        ownActorSystem = true;
+        return this;
+    }
+
     /** As {@code encoding = base64}. */
     public TestRole base64() {
         base64 = true;
@@ -131,8 +141,8 @@ public final class TestRole {
 
     /** Starts an actor role. It takes commands from a queue if {@link #queue} has named one. */
     public <M> TestActor<M> start(ActorRole<M> role) {
-        TestContext context = context(Optional.empty());
-        TestActor<M> actor = new TestActor<>(context, cloud.actors().system(), warnings(context));
+        TestContext context = withActors(context(Optional.empty()));
+        TestActor<M> actor = new TestActor<>(context, context.actors().system(), warnings(context));
         return started(actor, actor.running(role, queueNamed ? Optional.of(feed -> handlers(feed, context)) : Optional.empty()));
     }
 
@@ -146,7 +156,7 @@ public final class TestRole {
         if (context.number > 0) {
             throw new IllegalStateException("the entity role '" + name + "' runs already");
         }
-        TestEntities<C> entities = new TestEntities<>(context, role, warnings(context));
+        TestEntities<C> entities = new TestEntities<>(withActors(context), role, warnings(context));
         QueueFeed feed = new QueueFeed(context.node().client, context.node().json);
         return started(entities, entities.running(queueNamed ? Optional.of(handlers(feed, context)) : Optional.empty()));
     }
@@ -174,6 +184,13 @@ public final class TestRole {
 
     private TypeWarnings warnings(TestContext context) {
         return new TypeWarnings(context.logger(), status -> {}, rejectsChangedValues);
+    }
+
+    private TestContext withActors(TestContext context) {
+        if (ownActorSystem) {
+            context.startOwnActors();
+        }
+        return context;
     }
 
     static void checkRange(String what, long value, long min, long max) {

@@ -80,7 +80,7 @@ final class ActorCode implements InstanceCode {
     public void end() {
         stopReceiving();
         tellSupervisor(true, RoleActorSupervisor.Command.END);
-        finish("did not stop in time and was given up", true);
+        finish(Errors.GIVEN_UP, true);
     }
 
     private void load() {

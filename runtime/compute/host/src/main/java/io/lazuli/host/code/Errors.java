@@ -8,6 +8,9 @@ public final class Errors {
     /** Longest line; instances' logs have the whole. */
     static final int MAX_CHARS = 1_000;
 
+    /** The error of code that is given up for no other reason than its stop timeout. */
+    public static final String GIVEN_UP = "did not stop in time and was given up";
+
     private Errors() {}
 
     public static String describe(Throwable thrown) {

@@ -1,5 +1,6 @@
 package io.lazuli.host.code;
 
+import com.typesafe.config.Config;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.packages.RoleClassLoader;
 import io.lazuli.spec.agent.Exits;
@@ -14,9 +15,11 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.ActorSystemImpl;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.persistence.Persistence;
 
 /**
  * One run of an actor or entity role with {@code actor-system = own}. It starts the system when the role's code spawns its
@@ -50,6 +53,8 @@ final class OwnSystemCode implements InstanceCode, CodeEvents {
     static InstanceCode start(
             CodeSpec spec, InstanceContext context, InstanceLog log, CodeEvents events,
             BiFunction<CodeEvents, Consumer<Behavior<RoleActorSupervisor.Command>>, InstanceCode> starter) {
+        // The JDK's thread for timeouts keeps the context class loader of its first user forever, so that must not be the role.
+        new CompletableFuture<>().orTimeout(1, TimeUnit.DAYS).complete(null);
         OwnSystemCode run = new OwnSystemCode(spec, context, log, events);
         run.code.complete(starter.apply(run, run::spawn));
         return run;
@@ -103,15 +108,30 @@ final class OwnSystemCode implements InstanceCode, CodeEvents {
         RoleClassLoader loader = context.node().loader();
         RoleOutput.threadsOf(loader, log);
         try {
-            ActorSystem started = OwnSystemFactory.start(OwnSystemConfig.load(loader, spec.settings(), context.logger()), loader,
-                    error -> noteSystemError("a fatal error has ended the actor system: " + OwnSystemErrors.withCauses(error)));
-            started.getWhenTerminated().whenComplete((done, failure) -> systemTerminated());
-            system.complete(started);
-            CoordinatedShutdown.get(started).addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "stop-role", this::stopFirst);
-            Adapter.spawn(started, parent, OwnSystemConfig.PARENT_ACTOR);
+            Config config = OwnSystemConfig.load(loader, spec.settings(), context.logger());
+            ActorSystemImpl made = OwnSystemFactory.create(config, loader, this::failFatally);
+            startSystem(made);
+            Adapter.spawn(made, parent, OwnSystemConfig.PARENT_ACTOR);
         } catch (Exception | LinkageError e) {
             throw new IllegalStateException("the actor system cannot start with the package's application.conf and libraries: "
                     + OwnSystemErrors.withCauses(e), e);
+        }
+    }
+
+    private void startSystem(ActorSystemImpl made) {
+        try {
+            made.start();
+            // Pekko would read its settings later, where a mistake fails each entity.
+            Persistence.get(made);
+            CoordinatedShutdown.get(made).addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "stop-role", this::stopFirst);
+            made.getWhenTerminated().whenComplete((done, failure) -> systemTerminated());
+        } catch (Throwable e) {
+            made.getWhenTerminated().whenComplete((done, failure) -> terminated.complete(null));
+            // This skips the coordinated shutdown, whose settings may be what is broken.
+            made.finalTerminate();
+            throw e;
+        } finally {
+            system.complete(made);
         }
     }
 
@@ -134,14 +154,22 @@ final class OwnSystemCode implements InstanceCode, CodeEvents {
     }
 
     private void noteTermination() {
-        if (!context.stopping()) {
-            noteSystemError("the role or one of its libraries has terminated the actor system");
+        if (!context.stopping() && !codeEnded.isDone()) {
+            // Nobody has planned this end, so the messages of a queue that are under way use an attempt.
+            context.markHung();
+            systemError.compareAndSet(null, "the role or one of its libraries has terminated the actor system");
         }
     }
 
-    private void noteSystemError(String error) {
-        if (!codeEnded.isDone() && systemError.compareAndSet(null, error)) {
-            log.write("ERROR", error);
+    /** A fork-join pool never runs a mailbox again that has thrown this, so the system could not terminate. */
+    private void failFatally(Throwable error) {
+        if (!finished.get()) {
+            log.write("ERROR", "fatal error in " + Thread.currentThread().getName(), error);
+            systemError.set("fatal error in an actor or a task: " + OwnSystemErrors.withCauses(error));
+            end();
+        } else {
+            // A task that has outlived the run cannot load classes any more.
+            System.err.println("A task of " + spec.key() + " has failed after its run: " + error);
         }
     }
 
@@ -154,12 +182,11 @@ final class OwnSystemCode implements InstanceCode, CodeEvents {
     }
 
     private void giveUp() {
-        End end = codeEnded.getNow(new End("", Exits.NO_CODE));
-        String error = "the actor system did not stop in time and was given up";
         if (!finished.get()) {
-            log.write("ERROR", error);
+            log.write("ERROR", "the actor system has not terminated; an actor or a task of its shutdown may be blocked");
         }
-        finish(end.error().isEmpty() ? new End(error, end.exitCode()) : end, true);
+        End end = codeEnded.getNow(new End("", Exits.NO_CODE));
+        finish(end.error().isEmpty() ? new End(Errors.GIVEN_UP, end.exitCode()) : end, true);
     }
 
     private void finish(End end, boolean givenUp) {

@@ -11,11 +11,15 @@ final class OwnSystemErrors {
     private static final Pattern OF_CLUSTER = Pattern.compile(MISSING_CLASS + "cluster|'pekko\\.actor\\.provider' set to");
     private static final Pattern OF_LIBRARY = Pattern.compile(MISSING_CLASS);
 
+    /** Typesafe Config gives the whole URL of a file. Only the name of a library tells the user something. */
+    private static final Pattern FILE_LOCATION = Pattern.compile("(?<=application\\.conf) @ \\S+(?=: )|jar:file:\\S*/(?=[^/\\s]+!/)");
+
     private OwnSystemErrors() {}
 
     /** Pekko mostly names the key in an exception, and the reason in its cause. */
     static String withCauses(Throwable failure) {
-        return Stream.iterate(failure, cause -> cause != null, Throwable::getCause).limit(MAX_CAUSES).map(Errors::describe)
+        return Stream.iterate(failure, cause -> cause != null, Throwable::getCause).limit(MAX_CAUSES)
+                .map(cause -> FILE_LOCATION.matcher(Errors.describe(cause)).replaceAll(""))
                 .reduce((text, cause) -> text.contains(cause) ? text : text + ": " + cause).orElseThrow();
     }
 

@@ -5,18 +5,15 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ActorSystemImpl;
-import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.Scheduler;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
-import org.apache.pekko.persistence.Persistence;
 import org.slf4j.LoggerFactory;
 import scala.Option;
 import scala.util.control.NonFatal;
 
 /**
- * Starts the actor system of one run. Pekko's factories cannot be used: they leave threads behind when a dispatcher or a mailbox
+ * Makes the actor system of one run. Pekko's factories cannot be used: they leave threads behind when a dispatcher or a mailbox
  * is misconfigured or a class is missing, and they do not tell which error has ended a system.
  */
 final class OwnSystemFactory {
@@ -24,17 +21,16 @@ final class OwnSystemFactory {
     private OwnSystemFactory() {}
 
     /**
-     * Blocks. If it throws, the system's threads are ending.
+     * Returns a system that has not started. If it throws, it leaves no thread.
      *
-     * @param fatalErrors is told of an error before Pekko terminates the system for it
+     * @param fatalErrors is told in the place of Pekko, which would exit or try to terminate the system
      */
-    static ActorSystem start(Config config, ClassLoader loader, Consumer<Throwable> fatalErrors) throws IOException {
+    static ActorSystemImpl create(Config config, ClassLoader loader, Consumer<Throwable> fatalErrors) throws IOException {
         // Pekko's threads would log while one of them initializes SLF4J, which warns of that.
         LoggerFactory.getILoggerFactory();
         AtomicReference<Scheduler> started = new AtomicReference<>();
-        ActorSystemImpl system;
         try {
-            system = new ActorSystemImpl("roles", config, loader, Option.empty(), Option.empty(), ActorSystemSetup.empty()) {
+            return new ActorSystemImpl("roles", config, loader, Option.empty(), Option.empty(), ActorSystemSetup.empty()) {
                 @Override
                 public Scheduler createScheduler() {
                     started.set(super.createScheduler());
@@ -47,8 +43,9 @@ final class OwnSystemFactory {
                     return (thread, error) -> {
                         if (error instanceof Error && !NonFatal.apply(error)) {
                             fatalErrors.accept(error);
+                        } else {
+                            ofPekko.uncaughtException(thread, error);
                         }
-                        ofPekko.uncaughtException(thread, error);
                     };
                 }
             };
@@ -56,17 +53,6 @@ final class OwnSystemFactory {
             if (started.get() instanceof Closeable scheduler) {
                 scheduler.close();
             }
-            throw e;
-        }
-        try {
-            system.start();
-            // Pekko would read their settings later, where a mistake fails the stop or each entity.
-            CoordinatedShutdown.get(system);
-            Persistence.get(system);
-            return system;
-        } catch (Throwable e) {
-            // This skips the coordinated shutdown, whose configuration may be what is broken.
-            system.finalTerminate();
             throw e;
         }
     }

@@ -52,7 +52,7 @@ final class WorkerCode implements InstanceCode {
     public void end() {
         context.stop();
         thread.interrupt();
-        finish("did not stop in time and was given up", true);
+        finish(Errors.GIVEN_UP, true);
     }
 
     private void live(Function<Object, WorkerRole> asWorker) {

@@ -293,7 +293,11 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
             }
             case RoleHostMessage.CodeEnded ended -> {
                 if (ended.givenUp() && hosts(ended.key(), ended.run())) {
-                    killFor(ended.key());
+                    if (ended.error().equals(Errors.GIVEN_UP)) {
+                        killFor(ended.key());
+                    } else {
+                        process.kill("instance " + ended.key() + " has ended its role host: " + shown(ended.error()));
+                    }
                 } else if (hosts(ended.key(), ended.run())) {
                     hosted.remove(ended.key()).replyTo()
                             .tell(new CodeEvent.Ended(ended.run(), shown(ended.error()), ended.exitCode()));
