@@ -92,8 +92,12 @@ final class TestActors {
                 changed = changed.withValue(entry.getKey(), onClock(inner, innerPath));
             }
         }
-        boolean dispatcher = text(object, "type").matches("(Pinned)?Dispatcher") || text(object, "executor").endsWith("-executor");
-        return dispatcher && !String.join(".", path).equals(SELECTOR_DISPATCHER) ? ON_CLOCK.root().withFallback(changed) : changed;
+        return isDispatcher(object) && !String.join(".", path).equals(SELECTOR_DISPATCHER)
+                ? ON_CLOCK.root().withFallback(changed) : changed;
+    }
+
+    private static boolean isDispatcher(ConfigObject object) {
+        return text(object, "type").matches("(Pinned)?Dispatcher") || text(object, "executor").endsWith("-executor");
     }
 
     private static String text(ConfigObject object, String key) {

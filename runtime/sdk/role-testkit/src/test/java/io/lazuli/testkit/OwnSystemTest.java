@@ -78,7 +78,8 @@ class OwnSystemTest {
         assertFalse(ofShared.join().settings().config().hasPath("shop"));
         assertEquals(List.of(
                 "the cloud overrides these keys of application.conf: pekko.actor.serialization-bindings.\"java.lang.String\"",
-                "events and states are stored as JSON, in spite of the serialization-bindings of: java.time.Duration"), shop.logs());
+                "events and states are stored as JSON, in spite of the serialization-bindings of: java.time.Duration"),
+                shop.logs());
 
         shop.stop();
         assertTrue(ofOwn.join().whenTerminated().isCompleted());

@@ -49,7 +49,7 @@ final class OwnSystemCode implements InstanceCode, CodeEvents {
         this.events = events;
     }
 
-    /** @param starter starts the role's code with these events and this spawner, which it calls once on a thread that may block */
+    /** @param starter starts the role's code with these events and this spawner, and calls that on a thread that may block */
     static InstanceCode start(
             CodeSpec spec, InstanceContext context, InstanceLog log, CodeEvents events,
             BiFunction<CodeEvents, Consumer<Behavior<RoleActorSupervisor.Command>>, InstanceCode> starter) {

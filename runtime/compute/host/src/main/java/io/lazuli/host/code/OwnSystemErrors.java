@@ -12,7 +12,8 @@ final class OwnSystemErrors {
     private static final Pattern OF_LIBRARY = Pattern.compile(MISSING_CLASS);
 
     /** Typesafe Config gives the whole URL of a file. Only the name of a library tells the user something. */
-    private static final Pattern FILE_LOCATION = Pattern.compile("(?<=application\\.conf) @ \\S+(?=: )|jar:file:\\S*/(?=[^/\\s]+!/)");
+    private static final Pattern FILE_LOCATION =
+            Pattern.compile("(?<=application\\.conf) @ \\S+(?=: )|jar:file:\\S*/(?=[^/\\s]+!/)");
 
     private OwnSystemErrors() {}
 
@@ -29,6 +30,7 @@ final class OwnSystemErrors {
             return Errors.cut("a role cannot use Pekko Cluster; use kind = entity in the place of Cluster Sharding: " + error);
         }
         return OF_LIBRARY.matcher(error).find()
-                ? Errors.cut("the cloud does not have this module of Pekko; put its jar into the package's lib/: " + error) : error;
+                ? Errors.cut("the cloud does not have this module of Pekko; put its jar into the package's lib/: " + error)
+                : error;
     }
 }

@@ -118,12 +118,14 @@ class OwnActorSystemTest extends AgentFixture {
                     List<WeakReference<ClassLoader>> loaders = (List<WeakReference<ClassLoader>>)
                             System.getProperties().computeIfAbsent("loaders", key -> new ArrayList<>());
                     int run = loaders.size();
-                    String mode = run == 20 ? "idle" : List.of("throw", "terminate", "dispatcher", "unlinked").get(run % 4);
-                    System.setProperty("pekko.actor.default-dispatcher.type", mode.equals("dispatcher") ? "missing" : "Dispatcher");
+                    String mode = run == 20 ? "idle"
+                            : List.of("throw", "terminate", "dispatcher", "unlinked").get(run % 4);
+                    System.setProperty("pekko.actor.default-dispatcher.type",
+                            mode.equals("dispatcher") ? "missing" : "Dispatcher");
                     System.setProperty("unlinked", "" + mode.equals("unlinked"));
                     ConfigFactory.invalidateCaches();
                     while (run == 20 && (loaders.stream().anyMatch(loader -> !loader.refersTo(null))
-                            || Thread.getAllStackTraces().keySet().stream().anyMatch(one -> one.getName().startsWith("roles-")))) {
+                            || Thread.getAllStackTraces().keySet().stream().anyMatch(t -> t.getName().startsWith("roles-")))) {
                         System.gc();
                         LockSupport.parkNanos(100_000_000);
                     }
@@ -201,7 +203,8 @@ class OwnActorSystemTest extends AgentFixture {
         awaitLog("d/shop/0", log -> log.contains("[0, http://shop, http://shop, application, 16, 5, true, true, true]"));
         awaitLog("d/shop/1", log -> log.contains("[1, http://shop, http://shop, application, 16, 5, true, true, true]"));
         awaitLog("d/shop/1", log -> log.contains("overrides these keys of application.conf: lazuli.role.events.others, "
-                + "pekko.actor.provider, pekko.actor.serialization-bindings.\"java.lang.String\", pekko.persistence.journal.plugin\n"));
+                + "pekko.actor.provider, pekko.actor.serialization-bindings.\"java.lang.String\", "
+                + "pekko.persistence.journal.plugin\n"));
         InstanceStatus staying = ready("d/shop/0");
 
         assign(1, shop(0, "report"));
@@ -255,7 +258,7 @@ class OwnActorSystemTest extends AgentFixture {
     void aFatalErrorOfAChildEndsTheRoleHostAtOnceAndIsNamed() {
         assign(1, spec("d/shop/0", RoleKind.ACTOR, "t.Shop", Map.of("SHOP_URL", "x", "mode", "fatal"), NEVER_MILLIS));
 
-        await("d/shop/0", status -> status.lastError().matches(".*ended its role host: a role cannot use Pekko Cluster.*Cluster"));
+        await("d/shop/0", status -> status.lastError().matches(".*its role host: a role cannot use Pekko Cluster.*Cluster"));
     }
 
     @Test
@@ -293,9 +296,10 @@ class OwnActorSystemTest extends AgentFixture {
                 STOP_TIMEOUT_MILLIS);
     }
 
-    private static InstanceSpec spec(String key, RoleKind kind, String type, Map<String, String> settings, long stopTimeoutMillis) {
-        return new InstanceSpec(InstanceKey.parse(key), 1, digest, kind, type, Isolation.SERVICE, settings, stopTimeoutMillis, 128,
-                RoleOptions.NONE.withOwnHeap().with("ownActorSystem", true));
+    private static InstanceSpec spec(
+            String key, RoleKind kind, String type, Map<String, String> settings, long stopTimeoutMillis) {
+        return new InstanceSpec(InstanceKey.parse(key), 1, digest, kind, type, Isolation.SERVICE, settings, stopTimeoutMillis,
+                128, RoleOptions.NONE.withOwnHeap().with("ownActorSystem", true));
     }
 
     private static byte[] bytes(String text) {
