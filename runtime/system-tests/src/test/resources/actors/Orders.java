@@ -2,8 +2,10 @@ package shop;
 
 import io.lazuli.role.ActorRole;
 import io.lazuli.role.RoleContext;
+import io.lazuli.role.RoleDatabase;
 import java.lang.ref.WeakReference;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -94,8 +96,10 @@ public final class Orders implements ActorRole<Orders.Command> {
         }
 
         private long insert(int order, long cents) {
-            try (Connection connection = role.database("shop").connect(); PreparedStatement insert =
-                    connection.prepareStatement("insert into orders values (?, ?, ?) on conflict do nothing")) {
+            RoleDatabase shop = role.database("shop");
+            try (Connection connection = DriverManager.getConnection(shop.jdbcUrl(), shop.user(), shop.password());
+                    PreparedStatement insert =
+                            connection.prepareStatement("insert into orders values (?, ?, ?) on conflict do nothing")) {
                 insert.setInt(1, order);
                 insert.setLong(2, cents);
                 insert.setString(3, Thread.currentThread().getName());

@@ -19,6 +19,9 @@ record LoadedRole<R>(R role, RoleClassLoader loader) implements AutoCloseable {
                 : RoleClassLoader.of(run, spec.jars());
         try {
             Thread.currentThread().setContextClassLoader(loader);
+            if (spec.hasOwnActorSystem()) {
+                ((OwnSystemClassLoader) loader).registerDrivers();
+            }
             Config web = spec.codeOptions().getConfig("web");
             WebOptions site = new WebOptions(0, 0, "", false, false, "", false, web.getString("site"), web.getString("fallback"));
             Object role = site.servesSite() ? new StaticSite(spec.jars().jar(), site)

@@ -3,6 +3,7 @@ package io.lazuli.host.packages;
 import com.typesafe.config.ConfigRenderOptions;
 import io.lazuli.support.actors.OwnSystemConfig;
 import java.io.ByteArrayInputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -31,7 +32,7 @@ public final class OwnSystemClassLoader extends RoleClassLoader {
 
     /** The package's copies of these jars are left out. Pekko would find their versions in the manifests, and refuse a mix. */
     private static final Pattern CLOUD_JAR =
-            Pattern.compile("(ssl-config-core|" + String.join("|", PEKKO_MODULES) + ")_(2\\.1\\d|3)-");
+            Pattern.compile("(ssl-config-core|" + String.join("|", PEKKO_MODULES) + ")_(2\\.1\\d|3)[-.]");
     /** The files of Lazuli's other modules name classes that a role cannot load. */
     private static final String SUPPORT_LOCATION =
             OwnSystemConfig.class.getProtectionDomain().getCodeSource().getLocation().getPath();
@@ -48,6 +49,8 @@ public final class OwnSystemClassLoader extends RoleClassLoader {
     }
 
     private final URL settingsFile;
+    /** Null unless the package has JDBC drivers. */
+    private volatile Closeable drivers;
 
     private OwnSystemClassLoader(CodeRun run, RoleJars jars, URL settingsFile) throws IOException {
         super(run, jars);
@@ -61,6 +64,27 @@ public final class OwnSystemClassLoader extends RoleClassLoader {
         String text = OwnSystemConfig.ofSettings(settings).root().render(ConfigRenderOptions.concise());
         return new OwnSystemClassLoader(run, new RoleJars(jars.jar(), libraries),
                 URL.of(URI.create("lazuli:/settings.conf"), new TextInMemory(text)));
+    }
+
+    /** Runs code of the package. The drivers stay registered until this loader is closed. */
+    public void registerDrivers() throws IOException, ReflectiveOperationException {
+        if (findResource("META-INF/services/java.sql.Driver") != null) {
+            try (InputStream file = DriverRegistration.class.getResourceAsStream("DriverRegistration.class")) {
+                byte[] code = file.readAllBytes();
+                drivers = (Closeable) defineClass(null, code, 0, code.length).getConstructor().newInstance();
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            if (drivers != null) {
+                drivers.close();
+            }
+        } finally {
+            super.close();
+        }
     }
 
     @Override
