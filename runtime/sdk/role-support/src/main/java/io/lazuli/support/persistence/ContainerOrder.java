@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SequencedMap;
@@ -31,7 +32,8 @@ record ContainerOrder(boolean isOrdered, Class<?> comparator) {
         return switch (container) {
             case SortedSet<?> sorted -> sortedBy(sorted.comparator());
             case SortedMap<?, ?> sorted -> sortedBy(sorted.comparator());
-            case SequencedSet<?> sequenced -> INSERTION;
+            // JSON makes a LinkedHashMap of every Map, so the order of its keys is not the role's choice.
+            case SequencedSet<?> sequenced -> sequenced.getClass().getNestHost() == LinkedHashMap.class ? NONE : INSERTION;
             case SequencedMap<?, ?> sequenced -> INSERTION;
             case HashSet<?> hashed -> NONE;
             case HashMap<?, ?> hashed -> NONE;

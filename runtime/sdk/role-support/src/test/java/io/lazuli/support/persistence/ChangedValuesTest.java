@@ -327,6 +327,13 @@ class ChangedValuesTest {
     }
 
     @Test
+    void theKeysOfAMapAreNotNamedAfterARecoveryEither() {
+        Sorted state = new Sorted(null, null, Map.of("c", 1, "b", 2, "a", 3), null);
+        Sorted recovered = (Sorted) json.read(json.write(state, Sorted.class), Sorted.class);
+        assertSame(new Tags(state.plain().keySet()), new Tags(recovered.plain().keySet()));
+    }
+
+    @Test
     void documentedChangesAreNotNamed() {
         Omitting omitting = new Omitting();
         omitting.skipped = 1;
