@@ -116,7 +116,8 @@ final class ValueShape {
         Class<?> base = own.isEmpty() ? Object.class : own.getLast().getSuperclass();
         return (Collection.class.isAssignableFrom(base) || Map.class.isAssignableFrom(base))
                 && !Modifier.isAbstract(base.getModifiers()) && own.stream().anyMatch(one ->
-                        one.getDeclaredMethods().length > 0 || Stream.of(one.getDeclaredFields()).anyMatch(ValueShape::isStored));
+                        Stream.of(one.getDeclaredMethods()).anyMatch(method -> !method.isSynthetic())
+                                || Stream.of(one.getDeclaredFields()).anyMatch(ValueShape::isStored));
     }
 
     /** @param own the class and its superclasses outside the JDK */

@@ -299,6 +299,11 @@ class ChangedValuesTest {
         assertChange(new Bag(Set.of("a")), "Bag.items holds Set but comes back as ArrayList; declare a Set");
         assertSame(new Bag(List.of("a", "b")), new Bag(Map.of(1, "a").values()), new Tags(Set.of("a", "b", "c")),
                 new Tags(Collections.singleton("a")), new Tags(Collections.unmodifiableSet(new HashSet<>(Set.of("a", "b")))));
+        assertSame(new Bag(new ArrayList<>() {
+            {
+                List.of("a", "b").forEach(item -> add(item + item));
+            }
+        }));
         Basket basket = new Basket();
         assertSame(new Shopping(basket, null));
         basket.owner = "ann";
