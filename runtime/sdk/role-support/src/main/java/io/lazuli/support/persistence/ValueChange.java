@@ -19,7 +19,7 @@ record ValueChange(Field component, Cause cause, Object held, Object back) {
         CLASS("declare the exact class, or a sealed interface"),
         VALUE("let constructors, getters and serializers keep the value, or mark the field transient"),
         SHADOWED("rename the field, since a subclass has one of the same name"),
-        ORDER("declare a LinkedHashSet or LinkedHashMap, or hold one without order"),
+        ORDER("declare a LinkedHashSet or LinkedHashMap, or drop the order with Set.copyOf or Map.copyOf"),
         SORTING("declare a SortedSet or SortedMap and set any comparator in the constructor, or hold one without order");
 
         private final String remedy;
@@ -59,6 +59,9 @@ record ValueChange(Field component, Cause cause, Object held, Object back) {
             ContainerOrder order = ContainerOrder.of(value);
             return name + (!order.isSorted() ? " (unsorted)"
                     : order.equals(ContainerOrder.NATURAL) ? " (natural order)" : " (with a comparator)");
+        }
+        if (cause == Cause.ORDER && name.equals("Set")) {
+            return "an ordered Set";
         }
         boolean showsContent = cause != Cause.CLASS && cause != Cause.ORDER && ValueShape.isOfJdk(type);
         return switch (value) {

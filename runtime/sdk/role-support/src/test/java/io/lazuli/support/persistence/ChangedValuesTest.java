@@ -327,6 +327,8 @@ class ChangedValuesTest {
         LinkedHashSet<String> ordered = new LinkedHashSet<>(List.of("c", "b", "a"));
         assertChange(new Tags(ordered), "Tags.all holds LinkedHashSet but comes back as HashSet; declare a LinkedHashSet");
         assertChange(new Tags(new TreeSet<>(ordered)), "holds TreeSet (natural order) but comes back as HashSet (unsorted)");
+        assertChange(new Tags(Collections.unmodifiableSet(ordered)), "holds an ordered Set but comes back as HashSet; "
+                + "declare a LinkedHashSet or LinkedHashMap, or drop the order with Set.copyOf");
         assertChange(new Rebuilt(ordered), "but comes back in another order");
         assertSame(new Linked(ordered));
     }
