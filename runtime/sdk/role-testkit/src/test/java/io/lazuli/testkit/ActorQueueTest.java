@@ -187,6 +187,28 @@ class ActorQueueTest {
         assertTrue(actor.isRunning());
     }
 
+    private static final class Stasher implements ActorRole<Command> {
+        @Override
+        public Behavior<Command> behavior(RoleContext context) {
+            Behavior<Command> stashing = Behaviors.withStash(1, stash -> Behaviors.receiveMessage(command -> switch (command) {
+                case Note note when note.text().equals("a") -> stash.stash(new Note("b")).unstashAll(Behaviors.same());
+                case Note note -> Behaviors.same();
+                case Throw failing -> throw new IllegalStateException("out of paper");
+                default -> Behaviors.unhandled();
+            }));
+            return Behaviors.supervise(stashing).onFailure(SupervisorStrategy.resume());
+        }
+    }
+
+    @Test
+    void failuresAreStillSeenAfterAnUnstashIntoTheSameBehavior() {
+        role().concurrency(1).start(new Stasher());
+        String unhandled = "{\"type\": \"Quit\"}";
+        Stream.of(NOTE, THROW, unhandled).forEach(queue::put);
+        cloud.settle();
+        assertEquals(List.of(THROW, unhandled), queue.poison().stream().map(TestQueue.Poisoned::text).toList());
+    }
+
     @Test
     void anExceptionEndsTheInstanceAndUsesAnAttempt() {
         TestActor<Command> actor = role().start(desk());

@@ -32,6 +32,7 @@ import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Signal;
 import org.apache.pekko.actor.typed.TypedActorContext;
+import org.apache.pekko.actor.typed.internal.InterceptorImpl;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -256,7 +257,10 @@ public final class Mailbox implements Endpoint {
         private final Readiness readiness = new Readiness();
         private final boolean mustRecover;
         private String recoveryError = "the log of its role host says why";
-        /** What the targets of this interceptor lead to. */
+        /**
+         * What the targets of this interceptor lead to. {@code unstashAll(Behaviors.same())} returns the actor's whole behavior,
+         * which is not kept here, because a command would pass this interceptor twice.
+         */
         private Behavior<Object> behavior;
 
         Feeder(boolean mustRecover) {
@@ -362,7 +366,7 @@ public final class Mailbox implements Endpoint {
             }
             boolean recovering = current == null && !readiness.isReady();
             boolean changed = started != Behaviors.same() && !Behavior.isUnhandled(started);
-            behavior = changed ? started : behavior;
+            behavior = changed && !isPartOf(started) ? started : behavior;
             if (changed && readiness.observe(started)) {
                 answer(current, Result.failed(Reason.FAILED, "the behavior was restarted by its supervisor"));
                 if (recovering && mustRecover) {
@@ -377,6 +381,11 @@ public final class Mailbox implements Endpoint {
                 wake();
             }
             return started;
+        }
+
+        private boolean isPartOf(Behavior<?> started) {
+            return started instanceof InterceptorImpl<?, ?> intercepted
+                    && (equals(intercepted.interceptor()) || isPartOf(intercepted.nestedBehavior()));
         }
     }
 }
