@@ -83,7 +83,8 @@ class ActorRoleIT {
         service.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         service.createContext("/", ActorRoleIT::serve);
         service.start();
-        cloud = LazuliCloud.start(NODES, "-Dlazuli.fabric.rebalance.automatic=off");
+        cloud = LazuliCloud.start(NODES, "-Dlazuli.fabric.rebalance.automatic=off"
+                + " -Dlazuli.host.restart.min-backoff=250ms -Dlazuli.host.restart.max-backoff=1h");
     }
 
     @AfterAll
@@ -202,6 +203,16 @@ class ActorRoleIT {
         assertTrue(poison.findValuesAsText("error").getFirst().contains("the gate has said so"), poison.toString());
         assertEquals(others, PASSED.stream().filter(others::contains).sorted().toList());
         cloud.command("rm", "crash");
+    }
+
+    @Test
+    void aMessageThatEndsTheActorInEachAttemptDoesNotCauseTheLongestBackoff() throws IOException {
+        RoleQueue queue = deployGated("again", "max-attempts = 6, retry-delay = 0 s");
+        CLOSED_GATES.put("again", CompletableFuture.completedFuture("throw"));
+        queue.put(pass("again"));
+        Await.until("the message is poison", () -> queue.approximateMessageCount() == 0);
+        assertEquals(6, PASSED.stream().filter("again"::equals).count());
+        cloud.command("rm", "again");
     }
 
     @Test

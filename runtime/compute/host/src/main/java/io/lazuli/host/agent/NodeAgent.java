@@ -358,8 +358,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         timers.startSingleTimer(Timeout.CONTROLLER, CONTROLLER_TIMEOUT);
         answerWhenStopped(
                 jobs.close(Optional.empty(), afterFlush(handOver.replyTo())),
-                spec -> spec.kind() == RoleKind.QUEUE || spec.kind() == RoleKind.WORKFLOW
-                        || (spec.kind() == RoleKind.ACTOR && !spec.options().queue().name().isEmpty())
+                spec -> spec.kind() == RoleKind.QUEUE || spec.kind() == RoleKind.WORKFLOW || spec.feedsActorFromQueue()
                         || spec.options().volumes().forbidsOverlap() || (spec.overlaps() && !workload.isSuspended()));
     }
 

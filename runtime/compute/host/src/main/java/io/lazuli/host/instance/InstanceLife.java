@@ -129,7 +129,8 @@ public final class InstanceLife {
 
     /**
      * Precedes {@link #ended} if one piece of work may have crashed the run. The hub of a workflow role needs several crashes to
-     * find that step, and all other workflows wait meanwhile. So the back-off stays short if the run had become Ready.
+     * find that step, and a message may crash an actor once for each attempt. All other work waits meanwhile. So the back-off
+     * stays short if the run had become Ready.
      */
     public void crashedAtWork() {
         crashedAtWork = ready;

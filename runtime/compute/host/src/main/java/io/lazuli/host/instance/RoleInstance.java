@@ -332,6 +332,8 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                 if (ended.crashed() && spec.kind() == RoleKind.WORKFLOW && life.isWanted(ended.run())) {
                     code.map(CodeSpec::place).ifPresent(surroundings.places()::reportCrash);
                     life.crashedAtWork();
+                } else if (spec.feedsActorFromQueue() && current) {
+                    life.crashedAtWork();
                 }
                 yield ended(ended.run(), errorMask.apply(ended.error()), false, nowMillis);
             }

@@ -127,6 +127,10 @@ public record InstanceSpec(
         return options.overlaps(kind);
     }
 
+    public boolean feedsActorFromQueue() {
+        return kind == RoleKind.ACTOR && !options.queue().name().isEmpty();
+    }
+
     public CopyId copy() {
         return new CopyId(key, generation);
     }
