@@ -45,7 +45,7 @@ final class InstanceContext implements RoleContext {
     private final AtomicBoolean heartbeat = new AtomicBoolean();
     /** Null unless the role is an entity role. */
     private volatile KeyCalls keyCalls;
-    private volatile boolean hung;
+    private volatile boolean stopUnplanned;
     /** Set before the role gets this context. */
     private volatile NodeAccess node;
     private volatile List<RoleDatabase> databases = List.of();
@@ -213,11 +213,11 @@ final class InstanceContext implements RoleContext {
     }
 
     void markHung() {
-        hung = true;
+        stopUnplanned = true;
     }
 
-    boolean isHung() {
-        return hung;
+    boolean isStopUnplanned() {
+        return stopUnplanned;
     }
 
     @Override

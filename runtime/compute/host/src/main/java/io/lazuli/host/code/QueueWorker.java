@@ -75,8 +75,8 @@ final class QueueWorker implements WorkerRole, Supervision {
     }
 
     @Override
-    public boolean isHung() {
-        return instance.isHung();
+    public boolean isStopUnplanned() {
+        return instance.isStopUnplanned();
     }
 
     @Override

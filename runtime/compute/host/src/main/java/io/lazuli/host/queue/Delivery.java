@@ -124,7 +124,7 @@ final class Delivery {
             if (Thread.interrupted() && interrupted && failure == null) {
                 failure = new InterruptedException("the handler was interrupted");
             }
-            blameless = lease.isLost() || (setup.context().stopping() && !setup.supervision().isHung());
+            blameless = lease.isLost() || (setup.context().stopping() && !setup.supervision().isStopUnplanned());
             lastRenewal = renewal;
         }
         // It changes the pop receipt.

@@ -6,8 +6,8 @@ public interface Supervision {
     /** Whether an earlier run of the instance has ended by itself or was recycled. */
     boolean isRestart();
 
-    /** Whether the instance is being stopped for a missed heartbeat, which is no planned stop. */
-    boolean isHung();
+    /** Whether the instance stops for a missed heartbeat or a failure. Its unfinished messages then use an attempt. */
+    boolean isStopUnplanned();
 
     /** Ends the instance now, with its process where it has one. */
     void giveUp();

@@ -295,7 +295,7 @@ class QueueReceiverTest {
     private Supervision supervision() {
         return fake(Supervision.class, (proxy, method, arguments) -> switch (method.getName()) {
             case "isRestart" -> true;
-            case "isHung" -> hung;
+            case "isStopUnplanned" -> hung;
             default -> givenUp.complete(null);
         });
     }
