@@ -14,9 +14,10 @@ import java.util.stream.Stream;
  * @param permitted the subclasses of a sealed class
  * @param used the classes whose constructors, methods or fields its code uses
  * @param mentioned all classes that it names
+ * @param namesPekko whether a class of Pekko is among those, or in a signature
  */
 record ClassFile(String name, int flags, List<String> supertypes, String signature, List<String> permitted, List<Member> fields,
-        List<Member> methods, Annotations annotations, List<String> used, List<String> mentioned) {
+        List<Member> methods, Annotations annotations, List<String> used, List<String> mentioned, boolean namesPekko) {
 
     private static final int SYNTHETIC = 0x1000;
     private static final int ENUM = 0x4000;
@@ -64,7 +65,8 @@ record ClassFile(String name, int flags, List<String> supertypes, String signatu
 
     /** Stands for a class that exists, but is too large to be read. */
     static ClassFile opaque(String name) {
-        return new ClassFile(name, 0, List.of(), "", List.of(), List.of(), List.of(), Annotations.NONE, List.of(), List.of());
+        return new ClassFile(
+                name, 0, List.of(), "", List.of(), List.of(), List.of(), Annotations.NONE, List.of(), List.of(), false);
     }
 
     boolean isEnum() {

@@ -72,7 +72,8 @@ final class ClassFileParser {
         List<Member> methods = table(this::member);
         Attributes own = attributes();
         return new ClassFile(name, flags, supertypes, own.signature(), own.permitted(), fields, methods, own.annotations(),
-                classNames(memberOwners.stream().distinct().toList()), classNames(List.copyOf(classes.keySet())));
+                classNames(memberOwners.stream().distinct().toList()), classNames(List.copyOf(classes.keySet())),
+                texts.values().stream().anyMatch(text -> text.contains("org/apache/pekko/")));
     }
 
     private void readConstantPool() throws IOException {

@@ -25,7 +25,8 @@ final class PackageClassPath implements AutoCloseable {
     /** Bytes and characters that are read, also repeatedly. That takes a few seconds. */
     private static final long MAX_WORK = 256L << 20;
     private static final int WORK_PER_LOOK_UP = 128;
-    private static final List<String> PROVIDED_PREFIXES = List.of("java/", "scala/", "org/apache/pekko/", "io/lazuli/role/");
+    private static final List<String> PROVIDED_PREFIXES =
+            List.of("java/", "scala/", "org/apache/pekko/", "io/lazuli/role/", "com/typesafe/config/", "org/slf4j/");
 
     private final Path jar;
     private final Path scratch;

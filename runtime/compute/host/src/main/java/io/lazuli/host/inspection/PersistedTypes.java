@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * The types of a role's events and states. A role does not declare them. They are the type arguments of the persistent behaviors
- * among the classes that its code uses, directly or through others.
+ * among the classes that its code uses, directly or through others. In the code of other vendors, the search goes on only from
+ * classes that name Pekko. Others hand on no behavior, and there are thousands of them.
  */
 final class PersistedTypes {
 
@@ -54,7 +55,8 @@ final class PersistedTypes {
                 addTypeArguments(type);
                 type.mentioned().stream().filter(PersistedTypes::isOfPackage).limit(MAX_MENTIONED_CLASSES - mentioned.size())
                         .forEach(mentioned::add);
-                Stream.concat(type.supertypes().stream(), type.used().stream().filter(name -> !otherRoles.contains(name)))
+                List<String> used = type.name().startsWith(vendor) || type.namesPekko() ? type.used() : List.of();
+                Stream.concat(type.supertypes().stream(), used.stream().filter(name -> !otherRoles.contains(name)))
                         .filter(name -> isOfPackage(name) && seen.size() < MAX_MENTIONED_CLASSES && seen.add(name))
                         .forEach(name -> (name.startsWith(vendor) ? own : foreign).add(name));
             }

@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -162,6 +163,32 @@ class StoredTypeChangesTest {
         assertNamed(warnings(inLibrary, source(roles.formatted("b", EVENT_SOURCED)), "Anonymous", "Separate", "Durable"),
                 "'Anonymous': shop.Anonymous$Event loses", "'Separate': shop.Account$Paid loses",
                 "'Durable': shop.Settings$State loses");
+    }
+
+    @Test
+    void aBehaviorOfAnotherVendorIsFoundThroughItsFactory() throws IOException {
+        String library = HEAD.replace("package shop", "package other") + """
+                public class Carts { public static org.apache.pekko.actor.typed.Behavior<String> create() { return new Cart(); } }
+                class Cart extends Base {} interface Event {} record State() {} record Added(int %s) implements Event {}
+                class Events { static Event added() { return new Added(1); } }
+                class Base extends EventSourcedBehavior<String, Event, State> { Base() { super(null); Events.added(); } %s }
+                """;
+        String role = "class Cart { Object behavior() { return other.Carts.create(); } }";
+        assertNamed(warnings(source(role).source("other.Carts", library.formatted("a", EVENT_SOURCED)),
+                source(role).source("other.Carts", library.formatted("b", EVENT_SOURCED))), "other.Added loses 'a'");
+    }
+
+    @Test
+    void manyRolesThatUseALargeLibraryAreCompared() throws Exception {
+        String mapper = "com.fasterxml.jackson.databind.ObjectMapper";
+        byte[] library = Files.readAllBytes(
+                Path.of(Class.forName(mapper).getProtectionDomain().getCodeSource().getLocation().toURI()));
+        String types = "Object json = new " + mapper + "(); interface Event {} record State(int %s) {}";
+        Path before = cart(types.formatted("a")).entry("lib/json.jar", library).write(directory.resolve("before.jar"));
+        Path after = cart(types.formatted("b")).entry("lib/json.jar", library).write(directory.resolve("after.jar"));
+        StoredTypeChanges changes = new StoredTypeChanges(IntStream.range(0, 20)
+                .mapToObj(i -> new StoredTypeChanges.RolePair("cart" + i, "shop/Cart", "shop/Cart")).toList());
+        assertEquals(20, changes.warnings(before, () -> after, directory).size());
     }
 
     @Test
