@@ -18,6 +18,8 @@ final class ClassFileParser {
 
     private static final int MAGIC = 0xCAFEBABE;
     private static final int MAX_ANNOTATION_DEPTH = 16;
+    /** Jackson's annotations and their elements. Five bytes of a file can take more than 500 of the heap. */
+    private static final int MAX_ANNOTATION_PARTS = 10_000;
     private static final List<String> JACKSON_PREFIXES = List.of("Lcom/fasterxml/jackson/", "Ltools/jackson/");
 
     private static final int UTF8 = 1;
@@ -41,6 +43,7 @@ final class ClassFileParser {
     private final Map<Integer, String> texts = new HashMap<>();
     private final Map<Integer, Integer> classes = new HashMap<>();
     private final List<Integer> memberOwners = new ArrayList<>();
+    private int annotationParts;
 
     private record Attributes(String signature, List<String> permitted, Annotations annotations, List<Annotations> parameters) {}
 
@@ -147,6 +150,10 @@ final class ClassFileParser {
                 && JACKSON_PREFIXES.stream().anyMatch(descriptor::startsWith);
         if (!ofJackson) {
             return Annotations.NONE;
+        }
+        annotationParts += 1 + elements.size();
+        if (annotationParts > MAX_ANNOTATION_PARTS) {
+            throw new IOException("a class has more than " + MAX_ANNOTATION_PARTS + " annotations and elements of them");
         }
         return new Annotations(Map.of(descriptor.substring(descriptor.lastIndexOf('/') + 1, descriptor.length() - 1), elements));
     }
