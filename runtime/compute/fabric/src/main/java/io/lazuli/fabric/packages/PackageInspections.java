@@ -66,7 +66,9 @@ final class PackageInspections implements AutoCloseable {
         if (!UnusedFiles.concern(deployed.roles())) {
             return CompletableFuture.completedStage(List.of());
         }
-        return once(unusedFiles, deployed.digest(), directory -> UnusedFiles.read(zip(deployed.digest()), directory))
+        // The kinds of the roles follow from the digest.
+        return once(unusedFiles, deployed.digest(),
+                directory -> UnusedFiles.read(zip(deployed.digest()), deployed.roles(), directory))
                 .thenApply(found -> found.warnings(deployed.roles()));
     }
 

@@ -56,7 +56,7 @@ final class PackageClassPath implements AutoCloseable {
         String path = name + ".class";
         if (!hasLibraries && archives.getFirst().getEntry(path) == null) {
             hasLibraries = true;
-            PackageLibraries.unpack(new ZipSource.Local(jar), scratch, (library, file) -> open(file));
+            PackageLibraries.unpack(new ZipSource.Local(jar), scratch, library -> true, (library, file) -> open(file));
         }
         for (ZipFile archive : archives) {
             charge(path.length());

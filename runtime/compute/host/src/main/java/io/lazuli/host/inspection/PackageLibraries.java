@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Copies the {@code lib/*.jar} of a package to files. It reads no other entry, and blocks. */
@@ -27,10 +28,11 @@ final class PackageLibraries {
     private PackageLibraries() {}
 
     /** Visits them in the order of their names. The caller deletes the directory. */
-    static void unpack(ZipSource zip, Path directory, Visitor visitor) throws IOException {
+    static void unpack(ZipSource zip, Path directory, Predicate<String> wanted, Visitor visitor) throws IOException {
         SortedMap<String, ZipIndex.Entry> libraries = new TreeMap<>();
         ZipIndex.read(zip, false, (name, entry) -> {
-            if (LIBRARY.matcher(name).matches() && !entry.link() && libraries.size() < PackageLimits.MAX_LIBRARIES) {
+            if (LIBRARY.matcher(name).matches() && wanted.test(name) && !entry.link()
+                    && libraries.size() < PackageLimits.MAX_LIBRARIES) {
                 libraries.put(name, entry);
             }
         });

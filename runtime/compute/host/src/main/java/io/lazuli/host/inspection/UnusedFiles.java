@@ -6,6 +6,7 @@ import io.lazuli.spec.role.RoleSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The files of a package that only {@code actor-system = own} puts to use. */
@@ -13,6 +14,7 @@ public record UnusedFiles(List<Settings> settings, List<Library> libraries) {
 
     private static final int MAX_WARNINGS = 10;
     private static final String KEY = "'actor-system = own'";
+    private static final Pattern PEKKO_OR_SCALA = Pattern.compile("pekko|scala", Pattern.CASE_INSENSITIVE);
 
     /** An {@code application.conf} or its like, which is not empty. */
     record Settings(String file, boolean forPekko) {}
@@ -32,14 +34,17 @@ public record UnusedFiles(List<Settings> settings, List<Library> libraries) {
     }
 
     /**
-     * Reads the lists of entries, and the text of the settings. It blocks.
+     * Reads the lists of entries, and the text of the settings. It blocks. Unpacking all libraries takes about 0.5 s for 100 MB,
+     * so without an actor or entity role it takes only those that are named after Pekko or Scala.
      *
      * @param scratch gets the libraries; the caller deletes it
      */
-    public static UnusedFiles read(ZipSource zip, Path scratch) throws IOException {
+    public static UnusedFiles read(ZipSource zip, List<RoleSpec> roles, Path scratch) throws IOException {
         UnusedFileScan scan = new UnusedFileScan();
         scan.read("", zip);
-        PackageLibraries.unpack(zip, scratch, (library, file) -> scan.read(library, new ZipSource.Local(file)));
+        boolean hasBehavior = roles.stream().anyMatch(StoredTypeChanges::hasBehavior);
+        PackageLibraries.unpack(zip, scratch, library -> hasBehavior || PEKKO_OR_SCALA.matcher(library).find(),
+                (library, file) -> scan.read(library, new ZipSource.Local(file)));
         return scan.result();
     }
 

@@ -84,6 +84,13 @@ class UnusedFilesTest {
     }
 
     @Test
+    void withoutActorsOnlyLibrariesNamedAfterPekkoOrScalaAreOpened() throws Exception {
+        RoleJarBuilder jar = new RoleJarBuilder().entry("lib/pekko-http_2.13-1.2.0.jar", classes(HTTP).bytes())
+                .entry("lib/unread.jar", "no archive".getBytes(UTF_8));
+        assertEquals(1, warnings(jar, WORKER).size());
+    }
+
+    @Test
     void aSystemOrAJvmOfItsOwnUsesTheFiles() throws Exception {
         assertTrue(UnusedFiles.concern(roles(WORKER)));
         assertFalse(UnusedFiles.concern(roles(ACTOR + "\nroles.a.actor-system = own")));
@@ -91,7 +98,8 @@ class UnusedFilesTest {
     }
 
     private List<String> warnings(RoleJarBuilder jar, String conf) throws IOException, InvalidPackageException {
-        return UnusedFiles.read(new ZipSource.Local(jar.write(directory.resolve("p.jar"))), directory).warnings(roles(conf));
+        return UnusedFiles.read(new ZipSource.Local(jar.write(directory.resolve("p.jar"))), roles(conf), directory)
+                .warnings(roles(conf));
     }
 
     private static List<RoleSpec> roles(String conf) throws InvalidPackageException {
