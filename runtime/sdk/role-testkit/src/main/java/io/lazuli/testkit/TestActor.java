@@ -86,8 +86,8 @@ public final class TestActor<M> extends TestInstance {
     WorkerRole running(ActorRole<M> role, Optional<Function<QueueRole, QueueHandlers>> queue) {
         Json json = context.node().json;
         mailbox = new Mailbox(() -> Commands.of(role.getClass()), () -> json, clock::millis);
-        Optional<QueueHandlers> handlers =
-                queue.map(maker -> maker.apply(new ActorFeed(mailbox, json, context.stopped().toCompletableFuture(), clock::park)));
+        Optional<QueueHandlers> handlers = queue.map(
+                maker -> maker.apply(new ActorFeed(mailbox, json, context.stopped().toCompletableFuture(), clock::park)));
         return new WorkerRole() {
             private ActorRef<End> parent;
 

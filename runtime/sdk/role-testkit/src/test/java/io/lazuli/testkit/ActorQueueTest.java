@@ -221,7 +221,8 @@ class ActorQueueTest {
     /** Its actor begins nothing for an hour. */
     private TestActor<Command> startBusy() {
         SupervisorStrategy pause = SupervisorStrategy.restartWithBackoff(Duration.ofHours(1), Duration.ofHours(1), 0);
-        TestActor<Command> busy = role().concurrency(2).start(new Desk(behavior -> Behaviors.supervise(behavior).onFailure(pause)));
+        TestActor<Command> busy =
+                role().concurrency(2).start(new Desk(behavior -> Behaviors.supervise(behavior).onFailure(pause)));
         busy.tell(new Throw());
         cloud.settle();
         seen.clear();
@@ -289,7 +290,8 @@ class ActorQueueTest {
             cloud.settle();
             each.put("test");
             cloud.settle();
-            assertEquals(List.of(true, false), each.poison().stream().map(one -> one.error().contains("encoding = base64")).toList());
+            assertEquals(List.of(true, false),
+                    each.poison().stream().map(one -> one.error().contains("encoding = base64")).toList());
         }
         cloud.role("decoding").queue("encoded").base64().start(desk());
         cloud.queue("encoded").put(encoded);

@@ -17,7 +17,8 @@ final class ActorQueue {
     /** Makes sure that the queue exists. Blocks. */
     ActorQueue(CodeSpec spec, InstanceContext context, Mailbox mailbox, InstanceCode code) throws Exception {
         this.context = context;
-        ActorFeed feed = new ActorFeed(mailbox, context.node().json(), context.stopped().toCompletableFuture(), ActorQueue::await);
+        ActorFeed feed =
+                new ActorFeed(mailbox, context.node().json(), context.stopped().toCompletableFuture(), ActorQueue::await);
         this.worker = new QueueWorker(spec, feed, context, context.queues(), CompletableFuture.completedFuture(code));
         worker.onStart(context);
     }

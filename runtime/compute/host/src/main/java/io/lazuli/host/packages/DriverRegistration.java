@@ -10,9 +10,9 @@ import java.util.ServiceLoader;
 import org.slf4j.LoggerFactory;
 
 /**
- * Registers the JDBC drivers of one run until it is closed. {@code DriverManager} looks for drivers once in a JVM, and keeps their
- * class loaders forever. It lets only the code of a driver's own loader remove it. So the run's loader defines a copy of this
- * class, which can use only what roles see.
+ * Registers the JDBC drivers of one run until it is closed. {@code DriverManager} looks for drivers once in a JVM, and keeps
+ * their class loaders forever. It lets only the code of a driver's own loader remove it. So the run's loader defines a copy of
+ * this class, which can use only what roles see.
  */
 public final class DriverRegistration implements Closeable {
 

@@ -322,7 +322,8 @@ public final class Mailbox implements Endpoint {
         private Behavior<Object> handleQueued(TypedActorContext<Object> context, Object command) {
             FailureProbe probe = new FailureProbe();
             Behavior<Object> next = Behavior.interpretMessage(probe.within(behavior), context, command);
-            probe.failure().ifPresent(thrown -> answer(current, Result.failed(Reason.FAILED, PersistenceFailures.describe(thrown))));
+            probe.failure().map(PersistenceFailures::describe)
+                    .ifPresent(error -> answer(current, Result.failed(Reason.FAILED, error)));
             return next;
         }
 
