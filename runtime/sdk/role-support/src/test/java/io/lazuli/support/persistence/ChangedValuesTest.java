@@ -295,6 +295,7 @@ class ChangedValuesTest {
     }
 
     @Test
+    @SuppressWarnings("DoubleBraceInitialization") // Users' events may hold such lists.
     void aContainerMayChangeItsImplementationButNotItsKind() {
         assertChange(new Bag(Set.of("a")), "Bag.items holds Set but comes back as ArrayList; declare a Set");
         assertSame(new Bag(List.of("a", "b")), new Bag(Map.of(1, "a").values()), new Tags(Set.of("a", "b", "c")),
