@@ -224,6 +224,7 @@ class OwnActorSystemTest extends AgentFixture {
 
         awaitGone("d/cart/0");
         awaitLog("d/cart/0", log -> log.contains("the pool has closed") && !log.contains("ERROR"));
+        awaitLog("d/cart/0", log -> !log.contains("Slf4jLogger") && !log.contains("CoordinatedShutdown"));
     }
 
     @Test
