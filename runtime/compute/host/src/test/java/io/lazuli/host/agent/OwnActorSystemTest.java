@@ -47,6 +47,7 @@ class OwnActorSystemTest extends AgentFixture {
             jdbc { type = Dispatcher, executor = thread-pool-executor }
             pekko.actor.provider = cluster
             pekko.daemonic = true
+            pekko.log-config-on-start = on
             pekko.actor.serialization-bindings."java.lang.String" = java
             pekko.persistence.journal.plugin = pekko.persistence.journal.inmem
             pekko.persistence.journal.auto-start-journals += ${?JOURNAL}
@@ -204,7 +205,7 @@ class OwnActorSystemTest extends AgentFixture {
         awaitLog("d/shop/1", log -> log.contains("[1, http://shop, http://shop, application, 16, 5, true, true, true]"));
         awaitLog("d/shop/1", log -> log.contains("overrides these keys of application.conf: lazuli.role.events.others, "
                 + "pekko.actor.provider, pekko.actor.serialization-bindings.\"java.lang.String\", "
-                + "pekko.persistence.journal.plugin\n"));
+                + "pekko.log-config-on-start, pekko.persistence.journal.plugin\n") && !log.contains("SHOP_URL"));
         InstanceStatus staying = ready("d/shop/0");
 
         assign(1, shop(0, "report"));

@@ -29,6 +29,8 @@ public final class OwnSystemConfig {
             pekko {
               loggers = ["org.apache.pekko.event.slf4j.Slf4jLogger"]
               logging-filter = "org.apache.pekko.event.slf4j.Slf4jLoggingFilter"
+              # It would print the secrets as JSON, and the log's mask does not find them with escapes.
+              log-config-on-start = off
               daemonic = on
               jvm-exit-on-fatal-error = off
               jvm-shutdown-hooks = off
