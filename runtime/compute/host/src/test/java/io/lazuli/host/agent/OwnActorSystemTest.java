@@ -51,6 +51,7 @@ class OwnActorSystemTest extends AgentFixture {
             pekko.actor.serialization-bindings."java.lang.String" = java
             pekko.persistence.journal.plugin = pekko.persistence.journal.inmem
             pekko.persistence.journal.auto-start-journals += ${?JOURNAL}
+            pekko.persistence.snapshot-store-plugin-fallback.snapshot-is-optional = on
             lazuli.role.events.others = mine
             """;
 
@@ -205,7 +206,8 @@ class OwnActorSystemTest extends AgentFixture {
         awaitLog("d/shop/1", log -> log.contains("[1, http://shop, http://shop, application, 16, 5, true, true, true]"));
         awaitLog("d/shop/1", log -> log.contains("overrides these keys of application.conf: lazuli.role.events.others, "
                 + "pekko.actor.provider, pekko.actor.serialization-bindings.\"java.lang.String\", "
-                + "pekko.log-config-on-start, pekko.persistence.journal.plugin\n") && !log.contains("SHOP_URL"));
+                + "pekko.log-config-on-start, pekko.persistence.journal.plugin, "
+                + "pekko.persistence.snapshot-store-plugin-fallback.snapshot-is-optional\n") && !log.contains("SHOP_URL"));
         InstanceStatus staying = ready("d/shop/0");
 
         assign(1, shop(0, "report"));

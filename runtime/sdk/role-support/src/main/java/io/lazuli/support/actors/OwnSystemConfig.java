@@ -26,6 +26,9 @@ public final class OwnSystemConfig {
     /** A deployment's mailbox wins over those of defaults and dispatchers. A bounded one could drop a wake-up or a write. */
     private static final String FIXED = PersistenceScopes.SETTINGS + """
             lazuli.role.mailbox.mailbox-type = org.apache.pekko.dispatch.SingleConsumerOnlyUnboundedMailbox
+            # An optional snapshot that fails to load is skipped, and the state then lacks the events that were deleted.
+            lazuli.role.snapshots.snapshot-is-optional = off
+            pekko.persistence.snapshot-store-plugin-fallback.snapshot-is-optional = off
             pekko {
               loggers = ["org.apache.pekko.event.slf4j.Slf4jLogger"]
               logging-filter = "org.apache.pekko.event.slf4j.Slf4jLoggingFilter"
