@@ -140,7 +140,9 @@ final class OwnSystemCode implements InstanceCode, CodeEvents {
         if (!codeEnded.isDone()) {
             noteTermination();
             limitTermination();
-            stop();
+            if (!context.stopping()) {
+                stop();
+            }
         }
         return codeEnded.thenApply(end -> Done.done());
     }

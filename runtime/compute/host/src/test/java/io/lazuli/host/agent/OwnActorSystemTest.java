@@ -110,8 +110,17 @@ class OwnActorSystemTest extends AgentFixture {
                             }
                             default -> { }
                         }
-                        return Behaviors.empty();
+                        return Behaviors.receiveMessage(message -> {
+                            System.out.println("the shop got " + message);
+                            if (!mode.equals("farewell")) return Behaviors.stopped();
+                            system.terminate();
+                            return Behaviors.same();
+                        });
                     });
+                }
+
+                public String stopMessage() {
+                    return "goodbye";
                 }
 
                 /** The system properties outlive a run. Twenty runs end in four ways, and the next one looks what is left. */
@@ -228,6 +237,17 @@ class OwnActorSystemTest extends AgentFixture {
         awaitGone("d/cart/0");
         awaitLog("d/cart/0", log -> log.contains("the pool has closed") && !log.contains("ERROR"));
         awaitLog("d/cart/0", log -> !log.contains("Slf4jLogger") && !log.contains("CoordinatedShutdown"));
+    }
+
+    @Test
+    void anActorThatTerminatesTheSystemAtItsStopMessageGetsThatOnce() {
+        assign(1, shop(0, "farewell"));
+        ready("d/shop/0");
+
+        assign(1);
+
+        awaitGone("d/shop/0");
+        awaitLog("d/shop/0", log -> log.contains("the pool has closed") && log.split("the shop got goodbye").length == 2);
     }
 
     @Test
