@@ -30,9 +30,12 @@ public final class OwnSystemClassLoader extends RoleClassLoader {
             "pekko-actor", "pekko-actor-typed", "pekko-persistence", "pekko-persistence-query", "pekko-persistence-typed",
             "pekko-protobuf-v3", "pekko-remote", "pekko-slf4j", "pekko-stream", "pekko-stream-typed");
 
-    /** The package's copies of these jars are left out. Pekko would find their versions in the manifests, and refuse a mix. */
+    /**
+     * The package's copies of these jars are left out. Pekko would find their versions in the manifests, and refuse a mix.
+     * A group and a dot may come before the name.
+     */
     private static final Pattern CLOUD_JAR =
-            Pattern.compile("(ssl-config-core|" + String.join("|", PEKKO_MODULES) + ")_(2\\.1\\d|3)[-.]");
+            Pattern.compile("(?<![\\w-])(ssl-config-core|" + String.join("|", PEKKO_MODULES) + ")_(2\\.1\\d|3)[-.]");
     /** The files of Lazuli's other modules name classes that a role cannot load. */
     private static final String SUPPORT_LOCATION =
             OwnSystemConfig.class.getProtectionDomain().getCodeSource().getLocation().getPath();

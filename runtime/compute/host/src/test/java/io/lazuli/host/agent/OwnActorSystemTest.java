@@ -179,9 +179,9 @@ class OwnActorSystemTest extends AgentFixture {
         return new RoleJarBuilder().conf("roles.shop { kind = actor, class = t.Shop, " + key + " }")
                 .source("t.Shop", SHOP).source("t.Cart", CART)
                 .source("org.apache.pekko.example.Base", "package org.apache.pekko.example; public class Base {}")
-                .entry("application.conf", bytes(APPLICATION)).entry("lib/pool.jar", library.bytes())
+                .entry("application.conf", bytes(APPLICATION)).entry("lib/pool-pekko-stream_2.13.jar", library.bytes())
                 .entry("lib/pekko-actor_2.13-1.0.1.jar", olderModule("pekko-actor", "1.0.1"))
-                .entry("lib/pekko-stream_2.13-1.1.0.jar", olderModule("pekko-stream", "1.1.0"));
+                .entry("lib/org.apache.pekko.pekko-stream_2.13.jar", olderModule("pekko-stream", "1.1.0"));
     }
 
     private static byte[] olderModule(String name, String version) throws IOException {
