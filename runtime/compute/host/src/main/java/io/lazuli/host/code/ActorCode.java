@@ -130,7 +130,7 @@ final class ActorCode implements InstanceCode {
     /** Nobody has planned this end, so the messages that the actor has begun use an attempt. */
     private void stopReceiving() {
         if (takesQueue() && !context.stopping()) {
-            context.markHung();
+            context.markStopUnplanned();
             context.stop();
         }
     }

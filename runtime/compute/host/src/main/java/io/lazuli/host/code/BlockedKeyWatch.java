@@ -46,7 +46,7 @@ final class BlockedKeyWatch implements CodeEvents {
     private final long heartbeatMillis;
     private final long tickMillis;
     private final InstanceLog log;
-    private final Runnable markHung;
+    private final Runnable markStopUnplanned;
     private final CodeEvents events;
     private volatile boolean ended;
     /** Guarded by this object, as all below. */
@@ -58,15 +58,15 @@ final class BlockedKeyWatch implements CodeEvents {
 
     /**
      * @param heartbeatMillis how long a call may go without a heartbeat; 0 if the run is never recycled
-     * @param markHung runs before the run is reported as hung
+     * @param markStopUnplanned runs before the run is reported as hung
      */
-    BlockedKeyWatch(KeyCalls calls, long heartbeatMillis, InstanceLog log, Runnable markHung, CodeEvents events) {
+    BlockedKeyWatch(KeyCalls calls, long heartbeatMillis, InstanceLog log, Runnable markStopUnplanned, CodeEvents events) {
         this.calls = calls;
         this.heartbeatMillis = heartbeatMillis;
         this.tickMillis =
                 heartbeatMillis == 0 ? MAX_TICK_MILLIS : Math.min(MAX_TICK_MILLIS, new Countdown(heartbeatMillis).tickMillis());
         this.log = log;
-        this.markHung = markHung;
+        this.markStopUnplanned = markStopUnplanned;
         this.events = events;
     }
 
@@ -93,7 +93,7 @@ final class BlockedKeyWatch implements CodeEvents {
 
     @Override
     public void hung() {
-        markHung.run();
+        markStopUnplanned.run();
         events.hung();
     }
 

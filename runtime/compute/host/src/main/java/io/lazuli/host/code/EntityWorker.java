@@ -47,7 +47,7 @@ final class EntityWorker implements WorkerRole {
         KeyCalls calls = new KeyCalls();
         context.sendHeartbeatsTo(calls);
         CodeEvents watched = new BlockedKeyWatch(
-                calls, spec.codeOptions().getLong("heartbeatTimeoutMillis"), log, context::markHung, events).start();
+                calls, spec.codeOptions().getLong("heartbeatTimeoutMillis"), log, context::markStopUnplanned, events).start();
         CompletableFuture<InstanceCode> code = new CompletableFuture<>();
         code.complete(WorkerCode.start(spec, context, log, watched, role -> {
             Class<?> type = role.getClass();

@@ -53,7 +53,7 @@ final class HeartbeatWatch implements CodeEvents {
     @Override
     public synchronized void hung() {
         if (!ended) {
-            context.markHung();
+            context.markStopUnplanned();
             events.hung();
         }
     }

@@ -212,7 +212,7 @@ final class InstanceContext implements RoleContext {
         keyCalls = calls;
     }
 
-    void markHung() {
+    void markStopUnplanned() {
         stopUnplanned = true;
     }
 

@@ -158,7 +158,7 @@ final class OwnSystemCode implements InstanceCode, CodeEvents {
     private void noteTermination() {
         if (!context.stopping() && !codeEnded.isDone()) {
             // Nobody has planned this end, so the messages of a queue that are under way use an attempt.
-            context.markHung();
+            context.markStopUnplanned();
             systemError.compareAndSet(null, "the role or one of its libraries has terminated the actor system");
         }
     }
