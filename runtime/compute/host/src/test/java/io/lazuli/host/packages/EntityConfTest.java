@@ -43,13 +43,17 @@ class EntityConfTest {
         assertTrue(checked("kind = entity, writes = pipelined").entity().pipelined());
     }
 
+    @Test
+    void anEntityRoleMayHaveAHeartbeat() throws InvalidPackageException {
+        assertEquals(5_000, checked("kind = entity, heartbeat = 5 s").heartbeatTimeoutMillis());
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             kind = entity, http = [add]     | has no command 'add'; it has [Add]
             kind = entity, state = Get      | has no command 'Get'
             kind = entity, max-live = 0     | max-live
-            kind = entity, concurrency = 2  | an entity with a
-            kind = entity, heartbeat = 5 s  | is not for kind = entity
+            kind = entity, concurrency = 2  | an actor or entity with a
             kind = entity, writes = fast    | one of one-by-one, pipelined, not 'fast'
             kind = actor, writes = pipelined | is only for kind = entity
             kind = actor, http = [Add]      | is only for kind = entity
