@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * Passes the events of an entity role's run on, and watches for keys that hold a thread. It counts the ticks that find the same
  * call, so a pause of the JVM costs one tick. It needs no thread of an actor system, because the keys may hold them all.
  */
-final class BlockedKeyWatch implements CodeEvents {
+final class BlockedKeyWatch extends ForwardingCodeEvents {
 
     static final long BLOCKED_MILLIS = 30_000;
     static final long MAX_TICK_MILLIS = 1_000;
@@ -47,7 +47,6 @@ final class BlockedKeyWatch implements CodeEvents {
     private final long tickMillis;
     private final InstanceLog log;
     private final Runnable markStopUnplanned;
-    private final CodeEvents events;
     private volatile boolean ended;
     /** Guarded by this object, as all below. */
     private final Map<KeyCall, Count> counts = new HashMap<>();
@@ -61,13 +60,13 @@ final class BlockedKeyWatch implements CodeEvents {
      * @param markStopUnplanned runs before the run is reported as hung
      */
     BlockedKeyWatch(KeyCalls calls, long heartbeatMillis, InstanceLog log, Runnable markStopUnplanned, CodeEvents events) {
+        super(events);
         this.calls = calls;
         this.heartbeatMillis = heartbeatMillis;
         this.tickMillis =
                 heartbeatMillis == 0 ? MAX_TICK_MILLIS : Math.min(MAX_TICK_MILLIS, new Countdown(heartbeatMillis).tickMillis());
         this.log = log;
         this.markStopUnplanned = markStopUnplanned;
-        this.events = events;
     }
 
     /** Ticks until the run has ended and its last call has returned. */
@@ -77,24 +76,9 @@ final class BlockedKeyWatch implements CodeEvents {
     }
 
     @Override
-    public void ready() {
-        events.ready();
-    }
-
-    @Override
-    public void problem(String error) {
-        events.problem(error);
-    }
-
-    @Override
-    public void blocked(String keys) {
-        events.blocked(keys);
-    }
-
-    @Override
     public void hung() {
         markStopUnplanned.run();
-        events.hung();
+        super.hung();
     }
 
     /** With isolation {@code node} no process ends with the run, so its threads have to be freed or replaced here. */
@@ -102,7 +86,7 @@ final class BlockedKeyWatch implements CodeEvents {
     public void ended(String error, boolean givenUp, int exitCode) {
         ended = true;
         calls.close();
-        events.ended(error, givenUp, exitCode);
+        super.ended(error, givenUp, exitCode);
         calls.running().forEach(KeyCall::abandon);
     }
 

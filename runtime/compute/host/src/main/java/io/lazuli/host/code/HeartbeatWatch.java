@@ -1,7 +1,7 @@
 package io.lazuli.host.code;
 
 import io.lazuli.host.Countdown;
-import java.util.concurrent.Executors;
+import io.lazuli.host.SharedTimer;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -10,28 +10,26 @@ import java.util.concurrent.TimeUnit;
  * Passes the events of a run on, and watches its heartbeats from ready to ended. It counts in the JVM of the code, so a pause of
  * that JVM stops the count too.
  */
-final class HeartbeatWatch implements CodeEvents {
+final class HeartbeatWatch extends ForwardingCodeEvents {
 
     /** A platform thread, because code that hangs in a loop may hold every carrier of the virtual ones. */
-    static final ScheduledExecutorService TIMER = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("role-heartbeats").inheritInheritableThreadLocals(false).factory());
+    static final ScheduledExecutorService TIMER = SharedTimer.named("role-heartbeats");
 
     private final InstanceContext context;
-    private final CodeEvents events;
     private final Countdown silence;
     /** Null until the code is ready. Guarded by this object, as the next. */
     private Future<?> ticking;
     private boolean ended;
 
     HeartbeatWatch(long timeoutMillis, InstanceContext context, CodeEvents events) {
+        super(events);
         this.context = context;
-        this.events = events;
         this.silence = new Countdown(timeoutMillis);
     }
 
     @Override
     public void ready() {
-        events.ready();
+        super.ready();
         long tickMillis = silence.tickMillis();
         synchronized (this) {
             if (!ended) {
@@ -41,20 +39,10 @@ final class HeartbeatWatch implements CodeEvents {
     }
 
     @Override
-    public void problem(String error) {
-        events.problem(error);
-    }
-
-    @Override
-    public void blocked(String keys) {
-        events.blocked(keys);
-    }
-
-    @Override
     public synchronized void hung() {
         if (!ended) {
             context.markStopUnplanned();
-            events.hung();
+            super.hung();
         }
     }
 
@@ -66,7 +54,7 @@ final class HeartbeatWatch implements CodeEvents {
                 ticking.cancel(false);
             }
         }
-        events.ended(error, givenUp, exitCode);
+        super.ended(error, givenUp, exitCode);
     }
 
     private void tick() {

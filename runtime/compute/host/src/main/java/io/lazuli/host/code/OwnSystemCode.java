@@ -25,14 +25,13 @@ import org.apache.pekko.persistence.Persistence;
  * One run of an actor or entity role with {@code actor-system = own}. It starts the system when the role's code spawns its
  * actor. The end of either ends the other, and the run ends after both.
  */
-final class OwnSystemCode implements InstanceCode, CodeEvents {
+final class OwnSystemCode extends ForwardingCodeEvents implements InstanceCode {
 
     private record End(String error, int exitCode) {}
 
     private final CodeSpec spec;
     private final InstanceContext context;
     private final InstanceLog log;
-    private final CodeEvents events;
     private final CompletableFuture<InstanceCode> code = new CompletableFuture<>();
     private final CompletableFuture<End> codeEnded = new CompletableFuture<>();
     /** Stays open if the run ends before it has a system. */
@@ -43,10 +42,10 @@ final class OwnSystemCode implements InstanceCode, CodeEvents {
     private final AtomicBoolean finished = new AtomicBoolean();
 
     private OwnSystemCode(CodeSpec spec, InstanceContext context, InstanceLog log, CodeEvents events) {
+        super(events);
         this.spec = spec;
         this.context = context;
         this.log = log;
-        this.events = events;
     }
 
     /** @param starter starts the role's code with these events and this spawner, and calls that on a thread that may block */
@@ -72,23 +71,8 @@ final class OwnSystemCode implements InstanceCode, CodeEvents {
     }
 
     @Override
-    public void ready() {
-        events.ready();
-    }
-
-    @Override
     public void problem(String error) {
-        events.problem(OwnSystemErrors.withAdvice(error));
-    }
-
-    @Override
-    public void blocked(String keys) {
-        events.blocked(keys);
-    }
-
-    @Override
-    public void hung() {
-        events.hung();
+        super.problem(OwnSystemErrors.withAdvice(error));
     }
 
     @Override
@@ -200,7 +184,7 @@ final class OwnSystemCode implements InstanceCode, CodeEvents {
         }
         String error = systemError.get() == null ? end.error() : Errors.cut(systemError.get());
         log.close();
-        events.ended(OwnSystemErrors.withAdvice(error), givenUp, end.exitCode());
+        super.ended(OwnSystemErrors.withAdvice(error), givenUp, end.exitCode());
     }
 
     private void release(RoleClassLoader loader) {

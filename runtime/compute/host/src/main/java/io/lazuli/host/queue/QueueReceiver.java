@@ -1,5 +1,6 @@
 package io.lazuli.host.queue;
 
+import io.lazuli.host.SharedTimer;
 import io.lazuli.role.QueueRole;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.RoleQueue.Message;
@@ -36,11 +37,7 @@ public final class QueueReceiver {
     private static final long HEARTBEAT_MILLIS = 400;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
-    private static final ScheduledExecutorService TIMER = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = Thread.ofPlatform().daemon().name("queue-leases").inheritInheritableThreadLocals(false).unstarted(task);
-        thread.setContextClassLoader(QueueReceiver.class.getClassLoader());
-        return thread;
-    });
+    private static final ScheduledExecutorService TIMER = SharedTimer.named("queue-leases");
 
     private final Delivery.Setup setup;
     private final RoleContext context;
