@@ -44,9 +44,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Actor roles with queues on three processes. The shop in {@code resources/actors} is written as Pekko's manual teaches. */
 @Tag(Area.ACTORS)
+@Isolated("Its constant load and its many role hosts would make the requests of another class time out.")
 class ActorRoleIT {
 
     private static final int NODES = 3;
