@@ -20,11 +20,10 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.event.slf4j.Slf4jLogger;
@@ -130,8 +129,7 @@ final class RoleHostCommandLine {
 
     /** The jars that every role host has. */
     static Stream<Path> commonJars() {
-        Stream<Class<?>> named = PERSISTENCE_ANCHORS.stream().map(name -> Class.forName(RoleHostMain.class.getModule(), name));
-        return Stream.concat(ANCHORS.stream(), named).map(RoleHostCommandLine::jarOf);
+        return Stream.concat(ANCHORS.stream().map(RoleHostCommandLine::jarOf), jarsOf(PERSISTENCE_ANCHORS));
     }
 
     /** The archive may be recorded while the node runs. */
@@ -145,18 +143,12 @@ final class RoleHostCommandLine {
     }
 
     private static String classPath(boolean ownActorSystem) {
-        Set<String> jars = new LinkedHashSet<>();
-        for (Class<?> anchor : ANCHORS) {
-            jars.add(jarOf(anchor).toString());
-        }
-        List<String> named = new ArrayList<>(PERSISTENCE_ANCHORS);
-        if (ownActorSystem) {
-            named.addAll(OWN_SYSTEM_ANCHORS);
-        }
-        for (String anchor : named) {
-            jars.add(jarOf(Class.forName(RoleHostMain.class.getModule(), anchor)).toString());
-        }
-        return String.join(File.pathSeparator, jars);
+        return Stream.concat(commonJars(), ownActorSystem ? jarsOf(OWN_SYSTEM_ANCHORS) : Stream.empty())
+                .map(Path::toString).distinct().collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private static Stream<Path> jarsOf(List<String> anchors) {
+        return anchors.stream().map(name -> jarOf(Class.forName(RoleHostMain.class.getModule(), name)));
     }
 
     static Path jarOf(Class<?> anchor) {
