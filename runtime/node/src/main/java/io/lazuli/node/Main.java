@@ -1,6 +1,7 @@
 package io.lazuli.node;
 
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.cli.node.NodeOptions;
 import io.lazuli.cluster.joining.JoinTarget;
 import io.lazuli.cluster.joining.Joining;
 import io.lazuli.fleet.upgrade.NodeProcess;
@@ -24,7 +25,10 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /**
  * One node process. It runs until it is told to end (SIGTERM, SIGINT), then leaves the cloud in order. Only what belongs
@@ -33,34 +37,18 @@ import picocli.CommandLine.Option;
  * <p>Exit codes: 0 ended in order, 1 cannot start (the reason is on standard error in one line), 2 wrong arguments,
  * 3 could not end in order.
  */
-@Command(
-        name = "lazuli node",
-        description = "Runs one node of a cloud until it is stopped.",
-        footer = "'lazuli node drain|resume|remove|replace NAME' manage the nodes of a running cloud.",
-        mixinStandardHelpOptions = true,
-        sortOptions = false)
+@Command(name = "lazuli node", mixinStandardHelpOptions = true, sortOptions = false)
 public final class Main implements Callable<Integer> {
 
     private static final int STUCK_EXIT_CODE = 3;
 
-    @Option(names = "--config", required = true, paramLabel = "FILE", description = "The node's configuration (HOCON).")
-    private Path configFile;
+    @Mixin
+    private NodeOptions options;
 
-    @Option(names = "--join", paramLabel = "[NAME=]HOST:PORT",
-            description = "Cluster address of a node of the cloud to join; repeatable. The name is used in messages.")
-    private List<JoinTarget> join = new ArrayList<>();
+    @Spec
+    private CommandSpec spec;
 
-    @Option(names = "--form", description = {
-        "Form the cluster if the nodes that this one knows have none.",
-        "Needed at the very first start of a cloud, on one node only.",
-        "A file named 'form' in the data directory says the same for one start."})
-    private boolean form;
-
-    @Option(names = "--found", description = {
-        "Begin a new, empty cloud, even if this node knows others. Refused if this node has data.",
-        "Do not start nodes that have data of the former cloud with it."})
-    private boolean found;
-
+    private List<JoinTarget> join;
     private volatile Optional<LaunchedProcess> process = Optional.empty();
     private volatile NodeRunner node;
     /** Whether the node has ended by itself, so that the end of the process is not due to a signal. */
@@ -76,7 +64,6 @@ public final class Main implements Callable<Integer> {
             PrivateKeys.generate();
         });
         int exitCode = new CommandLine(new Main())
-                .registerConverter(JoinTarget.class, JoinTarget::parse)
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
                     command.getErr().println("lazuli node: " + failure);
                     return 1;
@@ -101,6 +88,7 @@ public final class Main implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        checkOptions();
         CompletableFuture<Void> library = CompletableFuture.completedFuture(null);
         try {
             runSelectedVersion();
@@ -126,15 +114,26 @@ public final class Main implements Callable<Integer> {
         }
     }
 
+    private void checkOptions() {
+        if (options.configFile == null) {
+            throw new ParameterException(spec.commandLine(), "Missing required option: '--config=FILE'");
+        }
+        try {
+            join = options.join.stream().map(JoinTarget::parse).toList();
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), "Invalid value for option '--join': " + e.getMessage());
+        }
+    }
+
     private NodeRunner newRunner() {
         NodeSurroundings machine = new NodeSurroundings(Clock.system(), PeerRoutes.DIRECT, system -> { }, this::halt,
                 () -> Services.in(process.map(NodeProcess.class::cast)));
-        return new NodeRunner(configFile, machine, order(), join);
+        return new NodeRunner(options.configFile, machine, order(), join);
     }
 
     /** It returns only if this version is the one to run. */
     private void runSelectedVersion() throws IOException {
-        Optional<Path> data = ConfiguredDirectory.of(configFile);
+        Optional<Path> data = ConfiguredDirectory.of(options.configFile);
         process = data.isEmpty() ? Optional.empty() : LaunchedProcess.of(
                 data.get(),
                 new LaunchedProcess.Hosted(() -> newRunner().checkServices(), () -> node.isDevelopment(), () -> node.leave()));
@@ -151,7 +150,7 @@ public final class Main implements Callable<Integer> {
     }
 
     private List<String> launcherArguments(Joining.Order order) {
-        List<String> arguments = new ArrayList<>(List.of("node", "--config=" + configFile));
+        List<String> arguments = new ArrayList<>(List.of("node", "--config=" + options.configFile));
         join.forEach(target -> arguments.add("--join=" + target.name() + "=" + target.address()));
         if (order != Joining.Order.NONE) {
             arguments.add(order == Joining.Order.FOUND ? "--found" : "--form");
@@ -160,10 +159,10 @@ public final class Main implements Callable<Integer> {
     }
 
     private Joining.Order order() {
-        if (form && found) {
+        if (options.form && options.found) {
             throw new NodeStartException("--form and --found cannot be given together");
         }
-        return found ? Joining.Order.FOUND : form ? Joining.Order.FORM : Joining.Order.NONE;
+        return options.found ? Joining.Order.FOUND : options.form ? Joining.Order.FORM : Joining.Order.NONE;
     }
 
     /** If the node has not left in time, the process ends as it is, which is as safe as a crash. */

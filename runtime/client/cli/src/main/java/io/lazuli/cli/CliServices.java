@@ -20,6 +20,7 @@ import io.lazuli.cli.doctor.DoctorCommands;
 import io.lazuli.cli.entity.EntityCommands;
 import io.lazuli.cli.events.EventsCommand;
 import io.lazuli.cli.exec.ExecCommand;
+import io.lazuli.cli.help.HelpCommand;
 import io.lazuli.cli.identity.IdentityCli;
 import io.lazuli.cli.image.ImageCommand;
 import io.lazuli.cli.install.InitCommand;
@@ -53,7 +54,7 @@ import io.lazuli.cli.workflow.WorkflowCli;
 import java.util.List;
 import java.util.Set;
 
-/** The parts of the command line. Help, {@code up}, {@code status} and {@code doctor} show them in this order. */
+/** The parts of the command line. {@code up}, {@code status} and {@code doctor} show them in this order. */
 public final class CliServices {
 
     public static final List<CliService> ALL = List.of(
@@ -78,6 +79,7 @@ public final class CliServices {
             commands(List.of(ToolchainCommand.class, MirrorCommand.class), "toolchain", "mirror"),
             commands(List.of(TopCommand.class, EventsCommand.class)),
             commands(ShellCommands.ALL),
+            commands(List.of(HelpCommand.class)),
             commands(List.of(LoginCommand.class, LogoutCommand.class)),
             new TeamCli(),
             new IdentityCli(),

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.exec.ExecCommand;
+import io.lazuli.cli.help.CommandSuggestions;
+import io.lazuli.cli.help.StandardOptions;
 import io.lazuli.cli.job.RunCommand;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
@@ -20,28 +22,19 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Tells why a command failed. It writes to standard error, with {@code --json} too: standard output has only results. */
 final class Failure {
 
-    private static final String JSON = "--json";
-
     private final Console console;
     private final boolean json;
 
     Failure(Console console, String... arguments) {
         this.console = console;
-        this.json = List.of(arguments).stream().takeWhile(word -> !word.equals("--")).anyMatch(JSON::equals);
-    }
-
-    /** Lets the commands that print no JSON result take {@code --json} for their errors. */
-    static void addJsonOption(CommandLine line) {
-        CommandSpec command = line.getCommandSpec();
-        if (command.subcommands().isEmpty() && command.findOption(JSON) == null) {
-            command.addOption(OptionSpec.builder(JSON).description("Print errors as JSON.").build());
-        }
-        command.subcommands().values().forEach(Failure::addJsonOption);
+        this.json = List.of(arguments).stream().takeWhile(word -> !word.equals("--")).anyMatch(StandardOptions.JSON::equals);
     }
 
     int misunderstood(ParameterException e) {
-        misunderstood(cause(e));
-        if (!json) {
+        Optional<String> suggestion = e instanceof UnmatchedArgumentException unmatched
+                ? CommandSuggestions.of(unmatched) : Optional.empty();
+        misunderstood(suggestion.orElseGet(() -> cause(e)));
+        if (!json && suggestion.isEmpty()) {
             if (e instanceof UnmatchedArgumentException && e.getCommandLine().getCommand() instanceof RunCommand) {
                 console.note("Write -- before the arguments of the job.");
             } else if (e instanceof UnmatchedArgumentException && e.getCommandLine().getCommand() instanceof ExecCommand) {
@@ -84,11 +77,14 @@ final class Failure {
 
     private static String cause(ParameterException e) {
         String message = String.valueOf(e.getMessage()).lines().findFirst().orElse("the command line was not understood");
+        CommandSpec command = e.getCommandLine().getCommandSpec();
+        if (message.equals("Missing required subcommand")) {
+            return "'" + command.name() + "' needs a command: " + String.join(", ", command.subcommands().keySet());
+        }
         if (!(e instanceof UnmatchedArgumentException unmatched) || unmatched.getUnmatched().isEmpty()) {
             return message;
         }
         String word = unmatched.getUnmatched().getFirst();
-        CommandSpec command = e.getCommandLine().getCommandSpec();
         return unmatched.isUnknownOption() ? message + Spelling.hint(nearestOption(word.split("=", 2)[0], command))
                 : "unknown command or argument '" + word + "'" + Spelling.hint(nearestCommand(word, command));
     }

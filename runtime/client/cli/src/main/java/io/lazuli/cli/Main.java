@@ -11,6 +11,8 @@ import io.lazuli.cli.context.ContextFile;
 import io.lazuli.cli.context.Contexts;
 import io.lazuli.cli.distribution.BuildVersion;
 import io.lazuli.cli.exec.ExecCommand;
+import io.lazuli.cli.help.HelpText;
+import io.lazuli.cli.help.StandardOptions;
 import io.lazuli.cli.job.RunCommand;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.InstalledNode;
@@ -40,6 +42,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
  * The command line: a client of a cloud's management API, and the keeper of the node processes of this machine. It keeps
@@ -128,10 +131,6 @@ public final class Main implements Runnable, GlobalOptions {
     public static int run(List<CliService> services, Console console, Map<String, String> environment, String... arguments) {
         Failure failure = new Failure(console, arguments);
         return new Main(services, console, environment).commandLine(arguments).setOut(console.writer())
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                // The arguments of a job reach it as they are, and the id of a durable entity begins with @.
-                .setExpandAtFiles(!List.of(arguments).contains(RunCommand.NAME) && !isCommand(arguments, ExecCommand.NAME)
-                        && !isCommand(arguments, WorkflowCommand.NAME, WorkflowCommand.ENTITY))
                 .setParameterExceptionHandler((e, args) -> failure.misunderstood(e))
                 .setExecutionExceptionHandler((e, command, result) -> failure.failed(e))
                 .setExecutionStrategy(Main::executeParsed)
@@ -160,12 +159,29 @@ public final class Main implements Runnable, GlobalOptions {
 
     private static int executeParsed(ParseResult given) {
         Main main = given.commandSpec().commandLine().getCommand();
+        if (given.asCommandLineList().stream().anyMatch(CommandLine::isUsageHelpRequested)) {
+            main.printHelp(given.asCommandLineList().getLast());
+            return CommandLine.ExitCode.OK;
+        }
         if (main.projectName != null && given.hasSubcommand()
                 && main.actsOnWholeCloud(given.subcommand().commandSpec().name())) {
             throw new ParameterException(given.asCommandLineList().getLast(),
                     "'" + given.subcommand().commandSpec().name() + "' acts on the whole cloud, and takes no --project");
         }
         return new CommandLine.RunLast().execute(given);
+    }
+
+    private void printHelp(CommandLine command) {
+        List<String> unknown = command.getUnmatchedArguments();
+        // Picocli forgives every mistake beside --help, and would show the help of another command.
+        if (!command.getSubcommands().isEmpty() && !unknown.isEmpty() && !unknown.getFirst().startsWith("-")) {
+            throw new UnmatchedArgumentException(command, unknown);
+        }
+        console.print(command.getParent() == null ? HelpText.overview(spec, allCommands()) : HelpText.of(command.getCommandSpec()));
+    }
+
+    private List<Class<?>> allCommands() {
+        return services.stream().flatMap(service -> service.commands().stream()).toList();
     }
 
     private boolean actsOnWholeCloud(String command) {
@@ -176,15 +192,19 @@ public final class Main implements Runnable, GlobalOptions {
     CommandLine commandLine(String... arguments) {
         int index = skipGlobalOptions(arguments, 0);
         String first = index >= arguments.length || arguments[index].equals(CompletionCommand.NAME) ? "" : arguments[index];
-        List<Class<?>> all = services.stream().flatMap(service -> service.commands().stream()).toList();
+        List<Class<?>> all = allCommands();
         CommandLine line = new CommandLine(this);
+        boolean onlyHelp = arguments.length == 0 || (arguments.length == 1 && Set.of("-h", "--help").contains(first));
         all.stream().filter(command -> command.getAnnotation(Command.class).name().equals(first)).findFirst()
-                .<List<Class<?>>>map(List::of).orElse(all).forEach(line::addSubcommand);
+                .<List<Class<?>>>map(List::of).orElse(onlyHelp ? List.of() : all).forEach(line::addSubcommand);
         // A project, a context or a directory may have the name of a command.
         line.getCommandSpec().parser().allowSubcommandsAsOptionParameters(true);
-        Failure.addJsonOption(line);
+        StandardOptions.addTo(line);
         NumberOptions.addTo(line);
-        return line;
+        return line.setCaseInsensitiveEnumValuesAllowed(true)
+                // The arguments of a job reach it as they are, and the id of a durable entity begins with @.
+                .setExpandAtFiles(!List.of(arguments).contains(RunCommand.NAME) && !isCommand(arguments, ExecCommand.NAME)
+                        && !isCommand(arguments, WorkflowCommand.NAME, WorkflowCommand.ENTITY));
     }
 
     /** Whether the class of a command, or the field of an option or parameter, has {@link Destroys}. */
@@ -336,6 +356,6 @@ public final class Main implements Runnable, GlobalOptions {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "a command is missing");
+        console.print(HelpText.firstSteps());
     }
 }

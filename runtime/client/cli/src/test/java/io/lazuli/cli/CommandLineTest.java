@@ -323,7 +323,7 @@ class CommandLineTest {
 
     @Test
     void theListOfCommandsHasWholeSentences() {
-        assertEquals(0, new Main(CliServices.ALL, null, Map.of()).commandLine().getSubcommands().values().stream()
+        assertEquals(0, new Main(CliServices.ALL, null, Map.of()).commandLine("completion").getSubcommands().values().stream()
                 .map(command -> command.getCommandSpec().usageMessage())
                 .filter(help -> !help.hidden() && !help.description()[0].endsWith("."))
                 .count());

@@ -107,7 +107,7 @@ class ContextTest {
                 "secret rm", "key change --lost",
                 "prices rm", "budget rm", "restore", "certs revoke", "certs rotate",
                 "node revoke", "node remove", "node replace", "upgrade", "upgrade finish", "upgrade rollback"),
-                destroying(new Main(CliServices.ALL, null, Map.of()).commandLine()).toList());
+                destroying(new Main(CliServices.ALL, null, Map.of()).commandLine("completion")).toList());
     }
 
     private static Stream<String> destroying(CommandLine command) {

@@ -2,18 +2,17 @@ package io.lazuli.cli.backup;
 
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
-import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Unmatched;
+import picocli.CommandLine.Mixin;
 
-/** Only for the list of commands: the launcher runs a recovery itself, with the libraries of a node. */
+/** Only for the help: the launcher runs a recovery itself, with the libraries of a node. */
 @Command(name = "recover", description = {
-    "Makes a new cloud from the disks that are left after a majority was lost.",
-    "'lazuli recover --help', with 'recover' as the first word, shows its options."})
+    "Makes a new cloud of one node from the data directories that are left after a majority was lost for good.",
+    "It first says what may be missing. Without --confirm that is all. The old directories are only read."})
 public final class RecoverCommand extends CloudCommand {
 
-    @Unmatched
-    private List<String> ignored;
+    @Mixin
+    RecoverOptions options;
 
     @Override
     public Integer call() {

@@ -16,7 +16,7 @@ public interface CliService {
     /** A column in the table of nodes, with each node's address at this port. */
     record StatusColumn(String title, Port port) {}
 
-    /** Its top-level picocli commands, in the order of {@code --help}. */
+    /** Its top-level picocli commands. Each needs an entry in the {@code CommandCatalog} of the help. */
     default List<Class<?>> commands() {
         return List.of();
     }

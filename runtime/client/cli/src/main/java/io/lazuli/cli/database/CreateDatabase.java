@@ -21,10 +21,6 @@ final class CreateDatabase extends NewDatabase {
             + " The default, C.UTF-8, knows all letters and sorts by code point. C knows only those of ASCII.")
     private String locale;
 
-    /** Picocli leaves its standard options out, because one of them is {@code --version}. It reads this field itself. */
-    @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help message and exit.")
-    boolean help;
-
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "120", converter = NumberOptions.Seconds.class,
             description = "How long to wait (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
