@@ -21,11 +21,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "account", synopsisSubcommandLabel = "COMMAND", mixinStandardHelpOptions = true,
@@ -35,15 +32,7 @@ import picocli.CommandLine.Spec;
             AccountCommand.RollKey.class, AccountCommand.Delete.class, AccountCommand.Set.class, AccountCommand.Lifecycle.class,
             AccountCommand.ShowConnectionString.class, QuotaCommand.class
         })
-public final class AccountCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "'account' needs a command");
-    }
+public final class AccountCommand {
 
     private static List<Reply<AccountApi.Account>> all(AdminClient admin) {
         return admin.pages(AccountApi.LIST, marker -> new AccountApi.ListAccounts(null, marker), AccountApi.Accounts::nextMarker)

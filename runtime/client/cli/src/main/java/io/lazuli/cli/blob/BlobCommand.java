@@ -34,11 +34,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "blob", synopsisSubcommandLabel = "COMMAND", mixinStandardHelpOptions = true,
@@ -49,15 +46,7 @@ import picocli.CommandLine.Spec;
             BlobCommand.Put.class, BlobCommand.Get.class, BlobCommand.ListBlobs.class, BlobCommand.Remove.class, BlobCommand.Copy.class,
             BlobCommand.Url.class, BlobChanges.class, LostBlobsCommand.class
         })
-public final class BlobCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "'blob' needs a command");
-    }
+public final class BlobCommand {
 
     /** What every command about blobs has. */
     abstract static class InAccount extends CloudCommand {

@@ -1,21 +1,9 @@
 package io.lazuli.cli.disk;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The group of the commands for further disks. They work on the disks' files, so the node need not run. */
 @Command(name = "disk", synopsisSubcommandLabel = "COMMAND", mixinStandardHelpOptions = true,
         description = "Manages the further disks of a storage node on this machine.",
         subcommands = {AddDiskCommand.class, EmptyDiskCommand.class, ListDisksCommand.class})
-public final class DiskCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "'disk' needs a command");
-    }
-}
+public final class DiskCommand {}

@@ -1,10 +1,10 @@
 package io.lazuli.cli.queue;
 
-import io.lazuli.cli.admin.Reply;
 import static io.lazuli.api.storage.QueueApi.MAX_MESSAGES;
 import static io.lazuli.api.storage.QueueApi.MAX_MESSAGE_BYTES;
 
 import io.lazuli.api.storage.QueueApi;
+import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
@@ -19,11 +19,8 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "queue", synopsisSubcommandLabel = "COMMAND", mixinStandardHelpOptions = true,
@@ -32,15 +29,7 @@ import picocli.CommandLine.Spec;
             QueueCommand.ListQueues.class, QueueCommand.Create.class, QueueCommand.Delete.class, QueueCommand.Put.class,
             QueueCommand.Get.class, QueueCommand.Peek.class, PoisonCommands.Show.class, PoisonCommands.Requeue.class
         })
-public final class QueueCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "'queue' needs a command");
-    }
+public final class QueueCommand {
 
     @Command(name = "list", description = "Lists queues with the approximate number of their messages.")
     static final class ListQueues extends CloudCommand {

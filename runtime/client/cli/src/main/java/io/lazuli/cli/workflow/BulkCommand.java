@@ -5,25 +5,14 @@ import io.lazuli.cli.command.Destroys;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "bulk", synopsisSubcommandLabel = "COMMAND", mixinStandardHelpOptions = true,
         description = "Signals, terminates or rewinds a selection of workflows, after its count was confirmed.",
         subcommands = {BulkCommand.Signal.class, BulkCommand.Terminate.class, BulkCommand.Rewind.class})
-final class BulkCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "'workflow bulk' needs a command");
-    }
+final class BulkCommand {
 
     @Command(name = "signal", description = "Sends a signal to the open workflows of a selection.")
     static final class Signal extends BulkCall {

@@ -10,11 +10,8 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = WorkflowCommand.ENTITY, synopsisSubcommandLabel = "COMMAND", mixinStandardHelpOptions = true,
@@ -23,15 +20,7 @@ import picocli.CommandLine.Spec;
             DurableEntityCommand.ListEntities.class, DurableEntityCommand.Show.class, DurableEntityCommand.Signal.class,
             DeleteEntities.class, DurableEntityCommand.Clean.class
         })
-final class DurableEntityCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "'workflow entity' needs a command");
-    }
+final class DurableEntityCommand {
 
     abstract static class EntityCall extends HubCall {
 

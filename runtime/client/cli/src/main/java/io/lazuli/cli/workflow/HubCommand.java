@@ -20,11 +20,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = "hub", synopsisSubcommandLabel = "COMMAND", mixinStandardHelpOptions = true,
@@ -33,15 +30,7 @@ import picocli.CommandLine.Spec;
             HubCommand.Create.class, HubCommand.ListHubs.class, HubCommand.ListWorkers.class, HubCommand.Resume.class,
             HubCommand.Delete.class
         })
-final class HubCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "'workflow hub' needs a command");
-    }
+final class HubCommand {
 
     /** A command on the hub that its argument names. */
     private abstract static class Named extends AccountCall {

@@ -1,9 +1,6 @@
 package io.lazuli.cli.workflow;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 @Command(
         name = WorkflowCommand.NAME, synopsisSubcommandLabel = "COMMAND", mixinStandardHelpOptions = true,
@@ -14,16 +11,8 @@ import picocli.CommandLine.Spec;
             Orders.Restart.class, BulkCommand.class, PurgeWorkflows.class, DurableEntityCommand.class, MakeToken.class,
             HubCommand.class
         })
-public final class WorkflowCommand implements Runnable {
+public final class WorkflowCommand {
 
     public static final String NAME = "workflow";
     public static final String ENTITY = "entity";
-
-    @Spec
-    private CommandSpec spec;
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "'workflow' needs a command");
-    }
 }
