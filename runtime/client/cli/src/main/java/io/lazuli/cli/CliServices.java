@@ -34,6 +34,9 @@ import io.lazuli.cli.login.LogoutCommand;
 import io.lazuli.cli.machine.MachineCommands;
 import io.lazuli.cli.node.NodeCommand;
 import io.lazuli.cli.node.RebalanceCommand;
+import io.lazuli.cli.overview.AppsCommand;
+import io.lazuli.cli.overview.InfoCommand;
+import io.lazuli.cli.overview.OpenCommand;
 import io.lazuli.cli.project.ProjectCommands;
 import io.lazuli.cli.queue.QueueCommand;
 import io.lazuli.cli.registry.RegistryCommand;
@@ -62,6 +65,7 @@ public final class CliServices {
             commands(List.of(InitCommand.class, JoinCommand.class, LeaveCommand.class), "init", "join", "leave"),
             commands(List.of(StatusCommand.class)),
             commands(DeploymentCommands.ALL),
+            commands(List.of(AppsCommand.class, InfoCommand.class, OpenCommand.class)),
             new TrafficCli(),
             commands(JobCommands.ALL),
             commands(EntityCommands.ALL),

@@ -28,15 +28,17 @@ public record Deployment(
      * @param privateUrl where its project reaches it; null unless it is private
      * @param ports null if it declares none
      * @param volumes that each of its instances has; null if there are none
+     * @param databases the names of those that it gets; null if there are none
      */
     public record Role(
             String name, String kind, int instances, int ready, @Omittable List<String> urls, @Omittable String runs,
             @Omittable ScalingApi.Scaling scaling, @Omittable Blobs blobs, @Omittable String privateUrl,
-            @Omittable List<DeclaredPort> ports, @Omittable List<DeclaredVolume> volumes, @Omittable Image image) {
+            @Omittable List<DeclaredPort> ports, @Omittable List<DeclaredVolume> volumes, @Omittable Image image,
+            @Omittable List<String> databases) {
 
         public Role(String name, String kind, int instances, int ready, List<String> urls, String runs,
                 ScalingApi.Scaling scaling, Blobs blobs) {
-            this(name, kind, instances, ready, urls, runs, scaling, blobs, null, null, null, null);
+            this(name, kind, instances, ready, urls, runs, scaling, blobs, null, null, null, null, null);
         }
 
         public Role(

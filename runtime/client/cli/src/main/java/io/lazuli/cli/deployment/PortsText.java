@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Tells the private names and public ports of a deployment. */
-final class PortsText {
+public final class PortsText {
 
     private PortsText() {}
 
     /** One line for each address. It begins with the name of the role. */
-    static List<String> of(Deployment deployment) {
+    public static List<String> of(Deployment deployment) {
         List<String> lines = new ArrayList<>();
         for (Deployment.Role role : deployment.roles()) {
             if (role.privateUrl() != null) {

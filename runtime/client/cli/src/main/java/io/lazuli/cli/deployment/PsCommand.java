@@ -5,20 +5,16 @@ import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.DeploymentApi.Instance;
 import io.lazuli.api.fabric.DeploymentApi.ListInstances;
-import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.fabric.ScalingApi.Scaling;
-import io.lazuli.api.project.ProjectApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.image.ImageText;
 import io.lazuli.cli.terminal.Age;
-import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Cores;
 import io.lazuli.cli.terminal.Table;
 import io.lazuli.cli.traffic.TrafficText;
-import io.lazuli.kernel.config.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +55,8 @@ public final class PsCommand extends CloudCommand {
         if (!answer.value().instances().isEmpty()) {
             console().print(table(answer.value().instances(), deployments));
         } else if (stopped.isEmpty() && rules.isEmpty()) {
-            options().project().filter(project -> deployments.isEmpty() && admin.mayBeInOtherProject()).ifPresent(this::require);
+            options().project().filter(project -> deployments.isEmpty() && admin.mayBeInOtherProject())
+                    .ifPresent(project -> DeploymentLookup.requireProject(adminOfCloud(), project));
             console().print(staged ? "Nothing is staged." : name == null
                     ? "There are no instances. 'lazuli deploy word-count' deploys a sample."
                     : name + " has no instances. 'lazuli scale " + name + " ROLE=N' starts some.");
@@ -77,20 +74,10 @@ public final class PsCommand extends CloudCommand {
         return 0;
     }
 
-    /** A list of a project that does not exist is merely empty. */
-    private void require(String project) {
-        List<String> seen = adminOfCloud().call(ProjectApi.LIST).projects().stream().map(ProjectApi.Project::name).toList();
-        if (!seen.contains(project)) {
-            String hint = Spelling.hint(Spelling.nearest(project, seen));
-            throw new CliException("you see no project '" + project + "'"
-                    + (hint.isEmpty() ? "; 'lazuli project list' shows yours" : hint));
-        }
-    }
-
     /** Fails for an unknown name. The instances are shown even if the list of all deployments is refused. */
     private Stream<Deployment> deployments(AdminClient admin) {
         if (name != null) {
-            return Stream.of(admin.call(DeploymentApi.SHOW, new OfDeployment(name)));
+            return Stream.of(DeploymentLookup.require(admin, name).value());
         }
         try {
             return json ? Stream.empty() : admin.call(DeploymentApi.LIST).deployments().stream();

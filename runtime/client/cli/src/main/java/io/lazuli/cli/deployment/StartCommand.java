@@ -50,7 +50,7 @@ public final class StartCommand extends CloudCommand {
     }
 
     /** What to tell of a stopped deployment, as the management API shows it. */
-    static String textOfStopped(Deployment deployment) {
+    public static String textOfStopped(Deployment deployment) {
         String name = deployment.name();
         StringBuilder missing = new StringBuilder();
         if (deployment.missingSettings() != null) {

@@ -64,7 +64,8 @@ public final class UpdateWatch {
         return this;
     }
 
-    static String shortDigest(String digest) {
+    /** As tables show the digest of a package. */
+    public static String shortDigest(String digest) {
         return digest.substring(0, Math.min(SHOWN_DIGEST_CHARS, digest.length()));
     }
 

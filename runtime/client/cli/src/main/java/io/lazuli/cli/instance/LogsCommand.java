@@ -1,11 +1,10 @@
 package io.lazuli.cli.instance;
 
 import io.lazuli.api.fabric.Deployment;
-import io.lazuli.api.fabric.DeploymentApi;
-import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.deployment.DeploymentLookup;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.DurationText;
@@ -14,7 +13,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -46,7 +44,7 @@ public final class LogsCommand extends CloudCommand {
         InstanceAddress address = InstanceAddress.parse(name);
         LogWindow window = window();
         AdminClient admin = admin();
-        Deployment deployment = admin.call(DeploymentApi.SHOW, new OfDeployment(address.deployment()));
+        Deployment deployment = DeploymentLookup.require(admin, address.deployment()).value();
         requireRole(deployment, address);
         RequestLogPrinter requestLog = new RequestLogPrinter(admin, console(), address, window);
         InstanceLogPrinter logs = new InstanceLogPrinter(admin, console(), address.deployment());
@@ -93,9 +91,7 @@ public final class LogsCommand extends CloudCommand {
         if (address.role() == null || address.index() != null) {
             return;
         }
-        Deployment.Role role = deployment.roles().stream().filter(one -> one.name().equals(address.role())).findFirst()
-                .orElseThrow(() -> new CliException(deployment.name() + " has no role '" + address.role() + "'; it has "
-                        + deployment.roles().stream().map(Deployment.Role::name).collect(Collectors.joining(", "))));
+        Deployment.Role role = DeploymentLookup.requireRole(deployment, address.role());
         if (role.kind().equals("job")) {
             throw new CliException("'" + role.name() + "' is a job; 'lazuli jobs logs " + deployment.name() + "/" + role.name()
                     + "' prints the log of its newest run");

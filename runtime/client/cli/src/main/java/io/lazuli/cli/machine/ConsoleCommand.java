@@ -6,10 +6,9 @@ import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.local.InstalledNode;
+import io.lazuli.cli.terminal.Browser;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
-import io.lazuli.cli.terminal.Keyboard;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -38,8 +37,8 @@ public final class ConsoleCommand extends CloudCommand {
                 () -> options().installed().flatMap(InstalledNode::consoleOrigin).flatMap(origin -> linkAt(origin, admin))
                         .orElseGet(() -> admin.ask(ServerApi.CONSOLE_LINK)));
         print(link, json, address -> Console.plain(address.url()));
-        if (!noBrowser && !json && Keyboard.find().isPresent() && link.value().url().matches("https?://.*")) {
-            open(link.value().url());
+        if (!noBrowser && !json) {
+            Browser.open(link.value().url(), console());
         }
         return 0;
     }
@@ -64,14 +63,5 @@ public final class ConsoleCommand extends CloudCommand {
         console().note(Console.plain("People sign in at " + origin + "/. This address names a node instead, because " + obstacle
                 + ". A browser may warn of the node's certificate."));
         return Optional.empty();
-    }
-
-    private void open(String url) {
-        String opener = System.getProperty("os.name").startsWith("Mac") ? "open" : "xdg-open";
-        try {
-            new ProcessBuilder(opener, url).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
-        } catch (IOException e) {
-            console().note("Open it in a browser; '" + opener + "' cannot be started here.");
-        }
     }
 }

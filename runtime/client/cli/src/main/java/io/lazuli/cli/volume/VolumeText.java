@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Volumes and snapshots for people. Pure. */
-final class VolumeText {
+public final class VolumeText {
 
     private VolumeText() {}
 
@@ -73,7 +73,8 @@ final class VolumeText {
         return "snapshot " + snapshot.number() + ", which is " + Age.of(snapshot.ageMillis()) + " old";
     }
 
-    static String state(VolumeApi.Summary volume) {
+    /** In a few words. */
+    public static String state(VolumeApi.Summary volume) {
         return switch (volume.state()) {
             case "in-use" -> "in use";
             case "waiting" -> "waiting for its node";

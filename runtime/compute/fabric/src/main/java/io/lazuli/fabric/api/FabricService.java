@@ -243,12 +243,14 @@ public interface FabricService {
      * @param blobs empty unless it takes the changes of blobs
      * @param exposure its ports, and who reaches it
      * @param image only its {@link ImageOptions#summary}
+     * @param databases the names of those that it gets
      */
     record RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs,
             Optional<RoleScaling> scaling, Optional<BlobFeed> blobs, Exposure exposure, List<VolumeMount> volumes,
-            ImageOptions image) {
+            ImageOptions image, List<String> databases) {
         public RoleInfo {
             // A node of an earlier version sends none.
+            databases = databases == null ? List.of() : List.copyOf(databases);
             image = image == null ? ImageOptions.NONE : image;
             runs = runs == null ? "" : runs;
             volumes = volumes == null ? List.of() : List.copyOf(volumes);
@@ -260,7 +262,8 @@ public interface FabricService {
 
         public RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs,
                 Optional<RoleScaling> scaling) {
-            this(name, kind, instances, ready, routes, runs, scaling, Optional.empty(), null, List.of(), ImageOptions.NONE);
+            this(name, kind, instances, ready, routes, runs, scaling, Optional.empty(), null, List.of(), ImageOptions.NONE,
+                    List.of());
         }
 
         public RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs) {

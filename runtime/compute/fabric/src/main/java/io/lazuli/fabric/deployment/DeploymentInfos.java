@@ -7,6 +7,7 @@ import io.lazuli.fabric.api.FabricService.InstancePhase;
 import io.lazuli.fabric.api.FabricService.RoleInfo;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
+import io.lazuli.spec.role.DatabaseRef;
 import io.lazuli.spec.role.RoleOptions;
 import io.lazuli.spec.web.Exposure;
 import io.lazuli.spec.web.WebRoleInfo;
@@ -29,7 +30,8 @@ public final class DeploymentInfos {
                     AutoCounts.scaling(state, role.name()),
                     feeds.stream().filter(feed -> feed.role().equals(role.name())).findAny(),
                     Exposure.of(state.tenancy(), role.kind(), role.options()), role.ownVolumes(),
-                    role.options().image().summary());
+                    role.options().image().summary(),
+                    role.options().databases().stream().map(DatabaseRef::database).distinct().toList());
         }).toList();
         return new DeploymentInfo(
                 state.name(), state.packageDigest(), state.createdAtMillis(), state.phase() == Phase.REMOVING, roles,

@@ -159,7 +159,8 @@ public record DeploymentRoutes(
                 role.exposure().options().isPrivate() ? "http://" + PrivateName.of(info.name(), role.name()) + "/" : null,
                 role.exposure().options().hasPorts() ? portsOf(info.name(), role) : null,
                 role.volumes().isEmpty() ? null : declared(role.volumes()),
-                role.image().digest().isEmpty() ? null : image(role.image()))).toList();
+                role.image().digest().isEmpty() ? null : image(role.image()),
+                role.databases().isEmpty() ? null : role.databases())).toList();
         return new Deployment(info.name(), info.packageDigest(), info.createdAtMillis(), info.removing(), roles,
                 info.stopped() ? true : null, info.stopped() ? info.missingSettings() : null,
                 info.project().equals(Resource.DEFAULT_PROJECT) ? null : info.project(),

@@ -1,0 +1,69 @@
+package io.lazuli.cli.overview;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import io.lazuli.api.fabric.Deployment;
+import io.lazuli.api.fabric.DeploymentApi.Instance;
+import io.lazuli.api.fabric.UpdateApi.History;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** How a deployment stands, in one word. The first that applies counts. */
+enum DeploymentState {
+    REMOVING,
+    STOPPED,
+    /** Its versions or its instances cannot be read. */
+    UNKNOWN,
+    /** An update waits for a person. */
+    PAUSED,
+    UPDATING,
+    /** An instance crashes, is unhealthy or cannot be reached, or no version has come up. */
+    FAILING,
+    /** An instance has no node yet. */
+    PENDING,
+    STARTING,
+    MAINTENANCE,
+    /** It needs no instance now: it has only jobs, or is scaled to zero. */
+    IDLE,
+    RUNNING;
+
+    private static final Set<String> FAILING_INSTANCE = Set.of("Cycling", "Failed", "Unhealthy", "Unreachable");
+
+    /** @param instances of its live version */
+    static DeploymentState of(Deployment deployment, Optional<History> history, Optional<List<Instance>> instances) {
+        if (deployment.removing()) {
+            return REMOVING;
+        }
+        if (Boolean.TRUE.equals(deployment.stopped())) {
+            return STOPPED;
+        }
+        if (history.isEmpty() || instances.isEmpty()) {
+            return UNKNOWN;
+        }
+        if (history.get().update() != null) {
+            return history.get().update().stage().equals("paused") ? PAUSED : UPDATING;
+        }
+        if (history.get().current() == 0 || instances.get().stream().anyMatch(DeploymentState::isFailing)) {
+            return FAILING;
+        }
+        if (deployment.roles().stream().anyMatch(role -> role.ready() < role.instances())) {
+            return instances.get().stream().anyMatch(instance -> instance.state().equals("Pending")) ? PENDING : STARTING;
+        }
+        if (Boolean.TRUE.equals(deployment.maintenance())) {
+            return MAINTENANCE;
+        }
+        return deployment.roles().stream().allMatch(role -> role.instances() == 0) ? IDLE : RUNNING;
+    }
+
+    /** An instance that crashes again and again is Starting for a part of the time. */
+    private static boolean isFailing(Instance instance) {
+        return FAILING_INSTANCE.contains(instance.state())
+                || (instance.state().equals("Starting") && instance.restartCount() > 0 && !instance.lastError().isEmpty());
+    }
+
+    @JsonValue
+    String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
