@@ -12,13 +12,13 @@ final class GenerationChoice {
     private GenerationChoice() {}
 
     static Found of(Manifests manifests, RestoreRequest request) {
-        request.generation().map(manifests.unreadable()::get).ifPresent(problem -> {
-            throw new BackupException(Reason.FAILED, problem);
+        request.generation().map(manifests.whyUnreadable()::get).ifPresent(problem -> {
+            throw new BackupException(Reason.FAILED, problem + "; 'lazuli backup list DEST' shows the others");
         });
         List<Found> all = manifests.readable();
         if (all.isEmpty()) {
-            throw new BackupException(
-                    Reason.FAILED, manifests.unreadable().values().stream().findFirst().orElse("there is no backup"));
+            throw new BackupException(Reason.FAILED, manifests.whyUnreadable().values().stream().findFirst()
+                    .map(problem -> problem + "; this destination has no other that can be read").orElse("there is no backup"));
         }
         List<Found> left = all;
         if (request.generation().isPresent()) {
@@ -71,11 +71,12 @@ final class GenerationChoice {
     }
 
     private static void refuseIfANewerIsUnreadable(Manifests manifests, Found chosen, RestoreRequest request) {
-        manifests.unreadable().forEach((id, problem) -> {
+        manifests.whyUnreadable().forEach((id, problem) -> {
             String time = Manifests.timeOf(id);
             boolean isInTime = request.at().map(at -> time.compareTo(Manifests.timeOf(at)) <= 0).orElse(true);
             if (isInTime && time.compareTo(Manifests.timeOf(chosen.id())) >= 0) {
-                throw new BackupException(Reason.FAILED, problem + "; to restore the one before, name generation " + chosen.id());
+                throw new BackupException(
+                        Reason.FAILED, problem + "; to restore the one before, add --generation " + chosen.id());
             }
         });
     }

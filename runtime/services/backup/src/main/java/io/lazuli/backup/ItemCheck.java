@@ -21,6 +21,9 @@ import java.util.Set;
 /** Finds out what would keep an item from being restored, and changes no data of the cloud. Any thread. */
 record ItemCheck(RunContext context, Catalog catalog, RestoreTarget target) {
 
+    /** The obstacle of an item whose data cannot be read. A verification names the files. */
+    static final String DAMAGED = "the backup is damaged: some of its data are missing or changed";
+
     /** Asks the cloud only. */
     Optional<String> quick(Item item, RestoreOptions options) {
         return context.tuning().retry().get(() -> target.obstacle(item, options));
@@ -33,7 +36,7 @@ record ItemCheck(RunContext context, Catalog catalog, RestoreTarget target) {
             boolean hasPackage = item.kind().equals(ItemKind.DEPLOYMENT) && !last.isEmpty();
             return hasPackage ? withPackage(last.getFirst(), item, options) : Optional.empty();
         } catch (DamageException e) {
-            return Optional.of("the backup is damaged: " + e.getMessage());
+            return Optional.of(DAMAGED);
         }
     }
 

@@ -26,13 +26,14 @@ import java.util.regex.Pattern;
  * The manifests of a destination. A generation's id is the end of its interval and the first digits of its manifest's SHA-256.
  *
  * @param readable the oldest first
- * @param unreadable a line about the file, by id
+ * @param unreadable what is wrong with the file, by id
  */
 record Manifests(List<Found> readable, Map<String, String> unreadable) {
 
     private static final Pattern FILE = Pattern.compile("generations/([0-9]{8}-[0-9]{6}-[0-9a-f]{8})\\.json");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
+    private static final String NEEDS_LATER_VERSION = "needs a later Lazuli";
     private static final int CHECKSUM_DIGITS = 8;
     private static final int MAX_FILE_BYTES = 16 << 20;
 
@@ -52,11 +53,24 @@ record Manifests(List<Found> readable, Map<String, String> unreadable) {
                 destination.read(fileOf(id), 0, MAX_FILE_BYTES)
                         .ifPresent(bytes -> readable.add(new Found(id, parse(id, bytes), written)));
             } catch (DamageException e) {
-                unreadable.put(id, fileOf(id) + " " + e.getMessage());
+                unreadable.put(id, e.getMessage());
             }
         });
         readable.sort(Comparator.comparing(found -> found.manifest().end()));
         return new Manifests(readable, unreadable);
+    }
+
+    /** Says of each unreadable generation what that means, for a person and by id. */
+    Map<String, String> whyUnreadable() {
+        Map<String, String> lines = new TreeMap<>();
+        unreadable.forEach((id, problem) -> lines.put(id, "backup " + id + (isOfLaterVersion(id)
+                ? " " + problem : " is damaged, and nothing can be restored from it")));
+        return lines;
+    }
+
+    /** Such a generation is unreadable, but not damaged. */
+    boolean isOfLaterVersion(String id) {
+        return unreadable.getOrDefault(id, "").endsWith(NEEDS_LATER_VERSION);
     }
 
     static List<String> ids(Destination destination) {
@@ -117,7 +131,7 @@ record Manifests(List<Found> readable, Map<String, String> unreadable) {
             JsonNode json = TransferJson.MAPPER.readTree(bytes);
             int version = json.path("version").asInt();
             if (version != Manifest.VERSION && version != Manifest.VERSION_WITH_DATABASES) {
-                throw new DamageException("has format version " + version + ", and needs a later Lazuli");
+                throw new DamageException("has format version " + version + ", and " + NEEDS_LATER_VERSION);
             }
             return TransferJson.MAPPER.treeToValue(json, Manifest.class);
         } catch (IOException e) {

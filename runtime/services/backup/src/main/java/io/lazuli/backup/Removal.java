@@ -86,7 +86,7 @@ final class Removal {
     private void removeGenerations(Manifests manifests, List<Unfinished> notes, Catalog catalog) {
         keptIds.clear();
         keptIds.addAll(manifests.unreadable().keySet());
-        List<String> doubts = new ArrayList<>(manifests.unreadable().values());
+        List<String> doubts = new ArrayList<>(manifests.whyUnreadable().values());
         GenerationWalk walk = new GenerationWalk(catalog, (piece, copies) -> need(catalog, piece, copies));
         Map<String, Retention> retentions = new HashMap<>();
         // After a cloud's clock was ahead, the backup that has just been made is not the one with the latest date.
@@ -104,8 +104,8 @@ final class Removal {
                 continue;
             }
             keptIds.add(found.id());
-            if (!walk.walk(manifest, piece -> { })) {
-                doubts.add("generation " + found.id() + " is damaged");
+            if (!walk.walk(manifest, loss -> { })) {
+                doubts.add("backup " + found.id() + " is damaged");
             } else if (notes.stream().noneMatch(note -> note.run().equals(manifest.run()))) {
                 retention.count(generation);
             }

@@ -45,7 +45,7 @@ public final class Repository {
         Manifests manifests = Manifests.read(destination);
         return new GenerationList(
                 manifests.readable().stream().map(Manifests.Found::generation).toList(),
-                List.copyOf(manifests.unreadable().values()));
+                List.copyOf(manifests.whyUnreadable().values()));
     }
 
     /**

@@ -39,6 +39,8 @@ final class RestoreRun {
     private static final int PARALLEL_ITEMS = 4;
     private static final int PARALLEL_UPLOADS = 8;
     private static final int MAX_LISTED_OBSTACLES = 50;
+    private static final String TRY_ANOTHER =
+            "'lazuli backup verify DEST' shows which backups are whole, and --generation ID restores from one of them";
 
     private record Answer(StoredItem stored, Item item, State state, Optional<String> obstacle) {}
 
@@ -69,7 +71,7 @@ final class RestoreRun {
     private final Examples obstructed = new Examples(MAX_LISTED_OBSTACLES);
     private final Examples conflicts = new Examples();
     private final Examples needingPassphrase = new Examples();
-    private final Examples damaged = new Examples();
+    private final Examples damaged = new Examples(MAX_LISTED_OBSTACLES);
     private final Map<ItemKind, Totals> restored = new TreeMap<>();
     private final List<String> keptAccounts = new ArrayList<>();
     private final List<String> withoutSecrets = new ArrayList<>();
@@ -80,17 +82,18 @@ final class RestoreRun {
     private final Map<String, String> leftOutArchives = new ConcurrentSkipListMap<>();
     private final Map<String, String> volumes = new ConcurrentSkipListMap<>();
     private volatile List<String> missing = List.of();
+    private boolean damageIsAnObstacle;
     private int surveyedItems;
     private int passedItems;
     private long skippedItems;
     private long totalBytes;
 
-    private RestoreRun(RunContext context, RestoreTarget target, RestoreRequest request) {
+    private RestoreRun(RunContext context, RestoreTarget target, RestoreRequest request, Manifests.Found generation) {
         this.context = context;
         this.retry = context.tuning().retry();
         this.target = target;
         this.request = request;
-        this.generation = GenerationChoice.of(Manifests.read(context.destination()), request);
+        this.generation = generation;
         this.newName = request.as().filter(name -> !request.accounts().contains(name))
                 .filter(name -> !request.onlyDatabase().equals(Optional.of(name)));
         SecretBox.Encryption encryption = generation.manifest().encryption();
@@ -122,17 +125,21 @@ final class RestoreRun {
         Manifests.requireAny(context.destination());
         RunLock lock = new RunLock(context, RunLock.Purpose.RESTORE);
         try (lock) {
-            return new RestoreRun(context, target, request).run();
-        } catch (DamageException e) {
-            throw failureOf(e);
+            Manifests.Found generation = GenerationChoice.of(Manifests.read(context.destination()), request);
+            try {
+                return new RestoreRun(context, target, request, generation).run();
+            } catch (DamageException e) {
+                throw failureOf(e, generation);
+            }
         }
     }
 
-    private static BackupException failureOf(RuntimeException cause) {
+    /** Damage to an item is noted where it is met, so only damage to a list of items ends a restore. */
+    private static BackupException failureOf(RuntimeException cause, Manifests.Found generation) {
         return switch (cause) {
             case BackupException known -> known;
-            case DamageException damage -> new BackupException(
-                    Reason.FAILED, "the backup is damaged: " + damage.getMessage() + "; see 'lazuli backup verify'", damage);
+            case DamageException damage -> new BackupException(Reason.FAILED, "backup " + generation.id()
+                    + " is damaged: the list of what it holds cannot be read; " + TRY_ANOTHER, damage);
             default -> new BackupException(Reason.FAILED, cause.toString(), cause);
         };
     }
@@ -147,14 +154,15 @@ final class RestoreRun {
             forEachToRestore(this::restore);
             noteVolumesThatAreLeftOut();
             if (!damaged.isEmpty()) {
-                throw new DamageException("all was restored except " + damaged);
+                throw new BackupException(Reason.FAILED, "backup " + generation.id() + " is damaged: all was restored except "
+                        + damaged + "; " + TRY_ANOTHER);
             }
             retry.run(() -> target.end(new RestoreOptions(id, generation.manifest().end(), request.replace())));
         } catch (RuntimeException e) {
             if (changes.isEmpty()) {
                 throw e;
             }
-            BackupException failure = failureOf(e);
+            BackupException failure = failureOf(e, generation);
             throw new BackupException(failure.reason(), failure.getMessage() + "; " + changes.describe(), e);
         }
         return new RestoreResult(generation.generation(), restored, skippedItems, keptAccounts.stream().sorted().toList(),
@@ -270,6 +278,7 @@ final class RestoreRun {
             leftOutArchives.put(item.name(), obstacle);
             return;
         }
+        damageIsAnObstacle |= obstacle.equals(ItemCheck.DAMAGED);
         obstacles.add(StoredItem.describe(item) + " (" + obstacle + ")");
         String deployment = StoredItem.deploymentOf(item);
         obstructed.add(replacedDeployments.contains(deployment) ? "deployment:" + deployment : Exclusions.nameOf(stored.item()));
@@ -278,7 +287,8 @@ final class RestoreRun {
     private void requireNoObstacle() {
         if (!obstacles.isEmpty()) {
             throw new BackupException(Reason.FAILED, "nothing was restored, because of " + obstacles
-                    + "; to restore the rest, add --except " + obstructed.toString().replace(", ", ","));
+                    + "; to restore the rest, add --except " + obstructed.toString().replace(", ", ",")
+                    + (damageIsAnObstacle ? "; the damaged backup is " + generation.id() + ", and " + TRY_ANOTHER : ""));
         }
     }
 
@@ -329,9 +339,9 @@ final class RestoreRun {
             }
         } catch (DamageException e) {
             if (isDispensable(item)) {
-                noteObstacle(stored, item, "the backup is damaged: " + e.getMessage());
+                noteObstacle(stored, item, ItemCheck.DAMAGED);
             } else {
-                damaged.add(StoredItem.describe(item) + " (" + e.getMessage() + ")");
+                damaged.add(StoredItem.describe(item));
             }
         } catch (BackupException e) {
             if (e.reason() != Reason.EXISTS || !item.kind().equals(ItemKind.ACCOUNT)) {

@@ -37,6 +37,7 @@ final class Verification {
     /** Both by the file's name. */
     private final Map<String, String> problems = new TreeMap<>();
     private final Map<String, Set<String>> affected = new TreeMap<>();
+    private final DamageReport report = new DamageReport();
     private long readBytes;
 
     Verification(RunContext context) {
@@ -56,16 +57,21 @@ final class Verification {
             manifests.unreadable().forEach((id, problem) -> {
                 problems.put(Manifests.fileOf(id), problem);
                 affect(Manifests.fileOf(id), id);
+                report.addUnreadable(id, manifests.isOfLaterVersion(id));
             });
             GenerationWalk walk = new GenerationWalk(
                     catalog, (piece, copies) -> copies.stream().anyMatch(copy -> !damagedRows.get(copy.row())));
             for (Manifests.Found found : manifests.readable()) {
                 context.reporter().advance("generation " + found.id(), 0);
-                walk.walk(found.manifest(), piece -> blame(catalog, piece, found.id()));
+                walk.walk(found.manifest(), loss -> {
+                    blame(catalog, loss.piece(), found.id());
+                    report.add(found, loss);
+                });
             }
             List<String> ids = new ArrayList<>(manifests.readable().stream().map(Manifests.Found::id).toList());
             ids.addAll(manifests.unreadable().keySet());
-            return new VerifyResult(ids, readBytes, damages(), advise(retireDamagedPacks()));
+            boolean isNoted = retireDamagedPacks();
+            return new VerifyResult(ids, readBytes, damages(), problems.isEmpty() ? "" : report.text(ids, isNoted));
         }
     }
 
@@ -151,20 +157,5 @@ final class Verification {
 
     private boolean retireDamagedPacks() {
         return Interrupts.cleanUp(() -> damagedPacks.forEach(pack -> PackFiles.retire(destination, pack)));
-    }
-
-    private String advise(boolean isNoted) {
-        if (problems.isEmpty()) {
-            return "";
-        }
-        if (!isNoted) {
-            return "The damage could not be noted in the destination, so later backups would rely on the damaged packs. "
-                    + "Verify again with the right to write, or back up to another place.";
-        }
-        if (affected.isEmpty()) {
-            return "No generation needs what is damaged. The next removal of old generations deletes it.";
-        }
-        return "Make a backup now: it sends again what the cloud still has, which also repairs older generations. "
-                + "To give up a generation that stays damaged, delete its file in generations/.";
     }
 }

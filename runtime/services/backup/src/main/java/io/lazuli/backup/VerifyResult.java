@@ -6,7 +6,7 @@ import java.util.List;
  * All is well if there is no damage.
  *
  * @param generations the ids of all that were checked
- * @param advice for a person: what to do about the damage; empty if there is none
+ * @param advice for a person, in lines: which backups are damaged, what they have lost, and what to do; empty if all is well
  */
 public record VerifyResult(List<String> generations, long readBytes, List<Damage> damages, String advice) {
 

@@ -49,6 +49,42 @@ class VerificationTest extends RepositoryFixture {
     }
 
     @Test
+    void theAdviceNamesTheBackupsTheirLostDataAndTheNewestUndamagedOne() {
+        String whole = backup().generation().id();
+        setPhotos(blobs(cloud, 2));
+        String first = backup().generation().id();
+        String second = backup().generation().id();
+        damage(photos().getFirst());
+
+        List<String> advice = on(destination).verify(0, QUIET).advice().lines().toList();
+
+        assertEquals(List.of("The backups " + second + ", " + first + " are damaged. Cannot be restored: container shop/photos.",
+                "The newest undamaged backup is " + whole + "."), advice.subList(0, 2));
+        assertTrue(advice.get(2).startsWith("Make a backup now"), advice.toString());
+    }
+
+    @Test
+    void aBackupWithoutItsListsIsCalledLostAsAWhole() {
+        String id = backup().generation().id();
+        List.copyOf(destination.files.keySet()).stream().filter(file -> file.startsWith("packs/")).forEach(destination::delete);
+
+        assertTrue(on(destination).verify(0, QUIET).advice()
+                .startsWith("Backup " + id + " is damaged. Nothing can be restored.\nNo backup here is undamaged."));
+        assertRefused("backup " + id + " is damaged: the list of what it holds", () -> restored(destination, null));
+    }
+
+    @Test
+    void aChangedManifestIsNamedAsItsBackup() {
+        String old = backup().generation().id();
+        String id = backup().generation().id();
+        destination.flip(Manifests.fileOf(id), 0);
+
+        assertEquals(List.of("backup " + id + " is damaged, and nothing can be restored from it"),
+                on(destination).list().unreadable());
+        assertRefused("add --generation " + old, () -> restored(destination, null));
+    }
+
+    @Test
     void aDamagedGenerationPushesOutNoWholeOne() {
         Map<String, String> old = cloud.data();
         String whole = backup().generation().id();
@@ -88,6 +124,7 @@ class VerificationTest extends RepositoryFixture {
 
         assertEquals(1, on(destination).list().unreadable().size());
         assertRefused("needs a later Lazuli", () -> restored(destination, null));
+        assertTrue(on(destination).verify(0, QUIET).advice().matches("Only a later Lazuli can check and restore \\S+"));
         assertFalse(restored(destination, old).isEmpty());
         assertEquals(0, on(destination).prune(1, QUIET).freedBytes());
     }

@@ -139,6 +139,7 @@ class BackupPageIT extends ConsoleTests {
         open("/backups");
         button("Verify").click();
         shows("1 file was damaged.");
+        shows("Make a backup now, and verify again.");
         look("damaged");
         awaitMetric("lazuli_backup_damaged 1");
         assertTrue(nodes.command("backup", "status").text().contains("damaged files: 1"));

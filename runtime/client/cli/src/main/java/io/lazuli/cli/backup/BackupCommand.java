@@ -126,6 +126,9 @@ public final class BackupCommand extends RepositoryCommand {
             print(list, BackupTexts.generations(list.generations()));
             noteGaps(list);
             list.unreadable().forEach(line -> console().note("lazuli: " + line));
+            if (!list.unreadable().isEmpty()) {
+                console().note("lazuli: 'lazuli backup verify DEST' checks the others, and says what to do");
+            }
             return list.unreadable().isEmpty() ? 0 : 1;
         }
     }
@@ -147,7 +150,8 @@ public final class BackupCommand extends RepositoryCommand {
                     damages.row(damage.file(), damage.problem(), String.join(" ", damage.generations())));
             print(result, "Generations checked: " + result.generations().size() + ". "
                     + ByteCount.of(result.readBytes()) + " read."
-                    + (result.damages().isEmpty() ? " Nothing is damaged." : "\n" + damages + "\n" + result.advice()));
+                    + (result.damages().isEmpty() ? " Nothing is damaged."
+                            : "\n" + Console.plain(result.advice()) + "\n\nThe damaged files in the destination:\n" + damages));
             noteGaps(inRepository(place, Repository::list));
             if (result.generations().isEmpty() && result.damages().isEmpty()) {
                 throw new CliException("there is no finished backup to verify");

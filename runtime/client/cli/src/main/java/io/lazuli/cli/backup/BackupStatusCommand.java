@@ -75,6 +75,6 @@ final class BackupStatusCommand extends ServiceCall {
 
     private static String verification(Verification result) {
         return BackupTexts.time(result.endedAtMillis()) + (result.damagedFiles() == 0 ? ", nothing is damaged"
-                : ", damaged files: " + result.damagedFiles() + ". " + result.advice());
+                : ", damaged files: " + result.damagedFiles() + ". " + result.advice().replace('\n', ' '));
     }
 }

@@ -106,8 +106,9 @@ final class PlanRepository {
                         .map(damage -> new Damage(damage.file(), SafeText.of(damage.problem()), damage.generations().size())))
                 .sorted(Comparator.comparingInt(Damage::generations).reversed()).toList();
         return new Verification(clock.epochMillis(), result.generations().size(), result.readBytes(), damages.size(),
-                damages.stream().limit(MAX_DAMAGES).toList(), missing.isEmpty() ? advice(result)
-                        : "The last backup was not found. Check that the destination is connected, or make a backup now.");
+                damages.stream().limit(MAX_DAMAGES).toList(), missing.isEmpty() ? result.advice()
+                        : "The last backup, " + expected.orElseThrow() + ", was not found, so nothing can be restored from it.\n"
+                                + "Check that the destination is connected, or make a backup now. Then verify again.");
     }
 
     /** A destination that is only busy proves nothing. */
@@ -120,13 +121,6 @@ final class PlanRepository {
             }
             return Optional.of("cannot be read: " + CloudCalls.describe(e));
         }
-    }
-
-    private static String advice(VerifyResult result) {
-        List<String> affected = result.damages().stream().flatMap(damage -> damage.generations().stream()).distinct()
-                .sorted(Comparator.reverseOrder()).toList();
-        return affected.isEmpty() ? result.advice()
-                : "Damaged generations: " + String.join(", ", Generation.abridged(affected)) + ". " + result.advice();
     }
 
     /** Once after the start, records this cloud's backups that the ledger lacks, such as those of earlier versions. */

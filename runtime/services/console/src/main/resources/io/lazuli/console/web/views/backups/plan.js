@@ -50,11 +50,11 @@ const isHarmful = ({ damages }) => damages.some(({ generations }) => generations
 const damageNotice = verification => notice(
   {
     tone: isHarmful(verification) ? 'bad' : 'info',
-    title: `${plural(verification.damagedFiles, 'file was', 'files were')} damaged.`,
+    title: isHarmful(verification) ? 'Some backups are damaged.' : 'All backups can be restored.',
   },
-  h('ul', { class: 'small wrap' }, verification.damages.map(({ file, problem, generations }) =>
-    h('li', userText(`${file} ${problem}. This affects ${plural(generations, 'backup')}.`)))),
-  verification.advice, isHarmful(verification) && ' Then verify again.');
+  verification.advice.split('\n').map(line => h('p', { class: 'wrap' }, userText(line))),
+  h('p', { class: 'small wrap' }, `${plural(verification.damagedFiles, 'file was', 'files were')} damaged. `,
+    userText(verification.damages.map(({ file }) => file).join(', '))));
 
 const planFacts = ({ plan, nodes, nextAtMillis, verification }) => facts([
   ['Schedule', plan.schedule ? [scheduleText(plan.schedule), ` (${plan.timeZone})`] : 'None; only when you ask for a backup'],
