@@ -31,10 +31,10 @@ final class Manual {
     static final String RESOURCES = "/io/lazuli/console/manual/";
     private static final String README = "README.md";
     private static final String INDEX = "runtime/docs/README.md";
-    /** A heading of the index, which begins a group, or a link to a page with the page's summary as its title. */
-    private static final Pattern GROUP_OR_PAGE =
-            Pattern.compile("(?m)^## (?<group>.+)$|]\\((?<page>[\\w./-]+\\.md)\\s+\"(?<summary>[^\"]+)\"\\)");
-    private static final IndexEntry SAMPLE = new IndexEntry("Samples", "");
+    /** A heading, which begins a group; a subheading; or a link to a page, followed by the question that is its summary. */
+    private static final Pattern INDEX_LINE = Pattern.compile(
+            "(?m)^(?:## (?<group>.+)|### (?<subgroup>.+)|- \\[[^]]+]\\((?<page>[\\w./-]+\\.md)\\): (?<summary>.+))$");
+    private static final IndexEntry SAMPLE = new IndexEntry("Samples", "", "");
     private static Manual shipped;
 
     private final Function<String, Optional<String>> sources;
@@ -43,7 +43,7 @@ final class Manual {
     private final Deque<String> unrendered = new ArrayDeque<>();
     private final Map<String, byte[]> files = new HashMap<>();
 
-    private record IndexEntry(String group, String summary) {}
+    private record IndexEntry(String group, String subgroup, String summary) {}
 
     /** @param sources gives the text of a file by its path in the repository */
     Manual(Function<String, Optional<String>> sources) {
@@ -58,9 +58,11 @@ final class Manual {
             String title = path.equals(README) ? "Introduction" : page.title();
             String name = name(path);
             IndexEntry entry = index.getOrDefault(path, SAMPLE);
-            contents.add(JsonObject.of("name", name, "title", title, "summary", entry.summary(), "group", entry.group()));
+            contents.add(JsonObject.of("name", name, "title", title, "summary", entry.summary(), "group", entry.group(),
+                    "subgroup", entry.subgroup()));
             page.sections().forEach(section -> text.add(JsonObject.of(
-                    "page", name, "pageTitle", title, "id", section.id(), "title", section.title(), "text", section.text())));
+                    "page", name, "pageTitle", title, "id", section.id(), "title", section.title(), "text", section.text(),
+                    "summary", section.id().isEmpty() ? entry.summary() : "")));
             put("pages/" + name, JsonObject.of("title", title, "html", page.html()));
         }
         put("contents", JsonObject.of("pages", contents));
@@ -84,12 +86,16 @@ final class Manual {
     private static Map<String, IndexEntry> parseIndex(String text) {
         Map<String, IndexEntry> entries = new LinkedHashMap<>();
         String group = "";
-        for (Matcher found = GROUP_OR_PAGE.matcher(text); found.find(); ) {
+        String subgroup = "";
+        for (Matcher found = INDEX_LINE.matcher(text); found.find(); ) {
             if (found.group("group") != null) {
                 group = found.group("group");
+                subgroup = "";
+            } else if (found.group("subgroup") != null) {
+                subgroup = found.group("subgroup");
             } else {
                 entries.put(URI.create(INDEX).resolve(found.group("page")).getPath(),
-                        new IndexEntry(group, found.group("summary")));
+                        new IndexEntry(group, subgroup, found.group("summary")));
             }
         }
         return entries;

@@ -28,12 +28,18 @@ class ManualTest {
 
                     ## Start
 
-                    Read [this](../../README.md "What?") and [the
-                    second](start/b.md "What is a link?").
+                    ### First steps
+
+                    - [This](../../README.md): What?
+
+                    ### Links
+
+                    - [The second](start/b.md): What is a link?
 
                     ## Operate
 
-                    [First](operate/a.md "Why?"), [third](c.md "How?")
+                    - [First](operate/a.md): Why?
+                    - [Third](c.md): How?
                     """,
             "runtime/docs/operate/a.md", """
                     # Page `A`
@@ -54,6 +60,8 @@ class ManualTest {
         List<JsonObject> pages = list(manual, "contents", "pages");
         assertEquals(List.of("Start/introduction", "Start/b", "Operate/a", "Operate/c", "Samples/sample-shop"),
                 pages.stream().map(ManualTest::groupAndName).toList());
+        assertEquals(List.of("First steps", "Links", "", "", ""),
+                pages.stream().map(page -> page.getString("subgroup")).toList());
         assertEquals("What is a link?", pages.get(1).getString("summary"));
         assertEquals("Page A", pages.get(2).getString("title"));
         assertTrue(manual.file("manual/pages/d.json").isEmpty());
@@ -91,6 +99,24 @@ class ManualTest {
                     .filter(file -> file.endsWith(".md") && !listed.contains(file)).sorted().toList());
         }
         assertTrue(listed.containsAll(List.of("start/introduction.md", "reference/settings.md")));
+    }
+
+    @Test
+    void theIndexHasOnePageALineWithItsQuestionBelowASubheading() throws IOException {
+        Pattern page = Pattern.compile("- \\[[^]]+]\\([\\w./-]+\\.md\\): [^\\[]+\\?");
+        assertEquals(List.of(), Files.readAllLines(Path.of("../../docs/README.md")).stream()
+                .filter(line -> line.contains("](") && !page.matcher(line).matches()).toList());
+        assertEquals(List.of(), list(Manual.shipped(), "contents", "pages").stream()
+                .filter(entry -> !entry.getString("group").equals("Samples") && entry.getString("subgroup").isEmpty()).toList());
+    }
+
+    @Test
+    void theAddressesOfReleasedPagesKeepWorking() throws IOException {
+        List<String> released = Files.readAllLines(Path.of("src/test/resources/released-pages.txt")).stream()
+                .filter(line -> !line.startsWith("#")).toList();
+        assertTrue(released.contains("jobs"), released.toString());
+        assertEquals(List.of(), released.stream()
+                .filter(name -> Manual.shipped().file(Manual.PATH + "pages/" + name + ".json").isEmpty()).toList());
     }
 
     @Test

@@ -131,6 +131,8 @@ abstract class ShellTests extends ConsoleTests {
         open("/manual");
         assertThat(page.locator(".manual-group h2")).hasText(new String[] {
             "Start", "Applications", "Storage", "Databases", "Access", "Operate", "Reference", "Internals", "Samples"});
+        assertThat(page.locator(".manual-group h3").first()).hasText("First steps");
+        assertThat(page.locator(".manual-contents a[href='#/manual/jobs']")).containsText("How do I run a nightly job");
         page.locator(".manual-group:has([data-section=operate]) a[href='#/manual/upgrading']").click();
         assertThat(heading()).hasText("Upgrading");
         link("Operate").click();
@@ -147,6 +149,22 @@ abstract class ShellTests extends ConsoleTests {
         assertThat(page.locator(".manual-results mark").first()).hasText(Pattern.compile("[Pp]oison|[Qq]ueue"));
         page.locator(".manual-results a[href*='section=']").first().click();
         assertThat(page.locator(".prose :is(h2, h3):focus")).isInViewport();
+    }
+
+    @Test
+    void theManualsSearchFindsAPageByItsQuestion() {
+        Map.of("nightly job", "jobs", "restore a volume", "volume-snapshots", "add a machine", "several-machines",
+                "handle a queue", "queue-roles").forEach((words, name) -> {
+                    open("/manual?q=" + words.replace(" ", "%20"));
+                    assertThat(page.locator(".manual-results a").first()).hasAttribute("href", "#/manual/" + name);
+                });
+    }
+
+    @Test
+    void anAddressWhoseSectionIsGoneShowsThePage() {
+        open("/manual/jobs?section=no-such-section");
+        assertThat(heading()).hasText("Jobs");
+        assertThat(page.locator(".prose > :first-child")).isInViewport();
     }
 
     @Test

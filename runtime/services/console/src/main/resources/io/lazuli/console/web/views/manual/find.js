@@ -1,4 +1,7 @@
-/** Full-text search in the manual's sections: [{ page, pageTitle, id, title, text }]. */
+/**
+ * Full-text search in the manual's sections: [{ page, pageTitle, id, title, text, summary }]. The first section of a page has
+ * the page's question from the index as its summary, which counts as a part of its title.
+ */
 
 const MAX_WORDS = 8;
 const MAX_COUNTED = 5;
@@ -14,14 +17,16 @@ export function find(sections, query) {
   const words = wordsOf(query);
   const phrase = words.join(' ');
   return words.length === 0 ? [] : sections.flatMap(section => {
-    const [title, pageTitle, text] = [section.title, section.pageTitle, section.text].map(part => part.toLowerCase());
+    const shown = `${section.summary} ${section.text}`.trim();
+    const [title, pageTitle, text] =
+      [`${section.title} ${section.summary}`, section.pageTitle, shown].map(part => part.toLowerCase());
     const scores = words.map(word => WEIGHTS.title * title.includes(word) + WEIGHTS.pageTitle * pageTitle.includes(word)
       + Math.min(MAX_COUNTED, text.split(word).length - 1));
     if (scores.includes(0)) return [];
     const score = scores.reduce((a, b) => a + b) + WEIGHTS.phraseInText * text.includes(phrase)
       + title.includes(phrase) * (WEIGHTS.phraseInTitle + WEIGHTS.pageStart * !section.id);
     const at = [phrase, ...words].map(wanted => text.indexOf(wanted)).find(index => index >= 0) ?? 0;
-    return { ...section, score, excerpt: excerpt(section.text, at) };
+    return { ...section, score, excerpt: excerpt(shown, at) };
   }).sort((a, b) => b.score - a.score);
 }
 

@@ -47,13 +47,18 @@ async function contentsView(view) {
   showSection(view);
 }
 
-const contents = pages => [...new Set(pages.map(page => page.group))].map(group =>
-  h('section', { class: 'manual-group' }, h('h2', { 'data-section': group.toLowerCase() }, group),
-    h('ul', { class: 'manual-contents' }, pages.filter(page => page.group === group).map(pageCard))));
+/** As the anchor of that heading in the index. */
+const sectionOf = heading => heading.toLowerCase().replace(/[^\w -]/g, '').replaceAll(' ', '-');
 
-const pageCard = ({ name, title, summary }) =>
-  h('li', h('a', { class: 'card', href: href(['manual', name]) }, h('strong', title),
-    h('span', { class: 'muted small' }, summary)));
+const contents = pages => [...Map.groupBy(pages, page => page.group)].map(([group, ofGroup]) =>
+  h('section', { class: 'manual-group' }, h('h2', { 'data-section': sectionOf(group) }, group),
+    h('div', { class: 'card' }, [...Map.groupBy(ofGroup, page => page.subgroup)].map(([subgroup, listed]) => [
+      subgroup && h('h3', { 'data-section': sectionOf(subgroup) }, subgroup),
+      h('ul', { class: 'manual-contents' }, listed.map(pageLine)),
+    ]))));
+
+const pageLine = ({ name, title, summary }) =>
+  h('li', h('a', { href: href(['manual', name]) }, h('strong', title), h('span', { class: 'muted' }, summary)));
 
 async function results(query) {
   const hits = find((await file('text')).sections, query);
@@ -81,7 +86,7 @@ async function pageView(view) {
     return;
   }
   const { group } = pages[position];
-  crumbs.push({ label: group, href: href(['manual'], { section: group.toLowerCase() }) });
+  crumbs.push({ label: group, href: href(['manual'], { section: sectionOf(group) }) });
   const { title, html } = await file(`pages/${name}`);
   const article = prose(html);
   if (name === API_PAGE) article.append(...await reference());
@@ -98,7 +103,7 @@ async function pageView(view) {
   showSection(view);
 }
 
-/** Scrolls to the heading that the address names, and focuses it. */
+/** Scrolls to the heading that the address names, and focuses it. If there is no such heading, the page shows its top. */
 function showSection(view) {
   const headings = [...view.root.querySelectorAll('[data-section]')];
   const wanted = headings.find(heading => heading.dataset.section === view.query.section);
@@ -107,6 +112,12 @@ function showSection(view) {
     wanted.scrollIntoView();
     wanted.focus({ preventScroll: true });
   }
+}
+
+/** Of a block with prompts and output, only the commands are copied, with the lines that continue them. */
+function textToCopy(block) {
+  const commands = block.querySelector('.language-console') && block.textContent.match(/(?<=^\$ )(?:.*\\\n)*.*/gm);
+  return commands ? commands.join('\n') : block.textContent.trimEnd();
 }
 
 /** The HTML is the node's own rendering of files that are shipped with it. Nothing in it comes from users. */
@@ -119,7 +130,7 @@ function prose(html) {
     box.append(block);
     // What scrolls sideways must be within reach of the keyboard.
     (isCode ? block : box).tabIndex = 0;
-    if (isCode) box.append(copyButton(block.textContent.trimEnd(), { iconOnly: true, small: true }));
+    if (isCode) box.append(copyButton(textToCopy(block), { iconOnly: true, small: true }));
   }
   article.querySelectorAll('a[href^=http]').forEach(link => Object.assign(link, { target: '_blank', rel: 'noreferrer' }));
   return article;
