@@ -79,7 +79,8 @@ final class Failure {
         String message = String.valueOf(e.getMessage()).lines().findFirst().orElse("the command line was not understood");
         CommandSpec command = e.getCommandLine().getCommandSpec();
         if (message.equals("Missing required subcommand")) {
-            return "'" + command.name() + "' needs a command: " + String.join(", ", command.subcommands().keySet());
+            return "'" + command.qualifiedName().split(" ", 2)[1] + "' needs a command: "
+                    + String.join(", ", command.subcommands().keySet());
         }
         if (!(e instanceof UnmatchedArgumentException unmatched) || unmatched.getUnmatched().isEmpty()) {
             return message;

@@ -14,7 +14,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code lazuli start}. */
-@Command(name = "start", description = "Starts deployments that were restored or stopped, and their schedules.")
+@Command(name = "start", description = {
+    "Starts deployments that were restored or stopped, and their schedules.",
+    "Missed runs are not caught up. Reminders that are due fire."})
 public final class StartCommand extends CloudCommand {
 
     @Parameters(paramLabel = "NAME", arity = "1..*", description = "A deployment.")

@@ -15,7 +15,9 @@ import picocli.CommandLine.Parameters;
 
 /** {@code lazuli stop}. */
 @Destroys
-@Command(name = "stop", description = "Stops the instances and schedules of deployments. Their settings and state stay.")
+@Command(name = "stop", description = {
+    "Stops the instances, schedules and scheduled runs of deployments. Counts, settings, routes and state stay.",
+    "'set', 'deploy' and 'run' still work."})
 public final class StopCommand extends CloudCommand {
 
     /** More than a role may take to stop. */
