@@ -99,7 +99,7 @@ class HelpTest {
     void everyCommandHasAPageAndAnExampleThatParses() {
         for (Entry entry : ENTRIES) {
             String help = lazuli("help " + entry.name()).out();
-            List<List<String>> calls = entry.examples().stream().flatMap(example -> ShellWords.calls(example).stream()).toList();
+            List<List<String>> calls = entry.examples().stream().flatMap(example -> LauncherCalls.of(example).stream()).toList();
 
             assertTrue(Files.exists(MANUAL.resolve(entry.page())), entry.page());
             assertTrue(calls.stream().anyMatch(words -> words.getFirst().equals(entry.name())), entry.name());
@@ -120,7 +120,7 @@ class HelpTest {
                 List<List<String>> found = block.matcher(Files.readString(page)).results().filter(code -> code.group(2) != null)
                         .flatMap(code -> code.group(2).replace("\\\n", " ").lines().map(String::strip)
                                 .filter(line -> line.startsWith("$ ") || !code.group(2).strip().startsWith("$ ")))
-                        .flatMap(line -> ShellWords.calls(line).stream()).toList();
+                        .flatMap(line -> LauncherCalls.of(line).stream()).toList();
                 found.forEach(words -> mistake(words).ifPresent(text -> mistakes.add(page.getFileName() + ": " + text)));
                 calls += found.size();
             }
@@ -176,7 +176,7 @@ class HelpTest {
     @Test
     void everySuggestionIsReachedAndParses() {
         CommandSuggestions.COMMANDS.forEach((foreign, ours) -> {
-            assertEquals(Optional.empty(), mistake(ShellWords.calls(ours.replace("=N", "=1").replace("PORT", "1")).getFirst()));
+            assertEquals(Optional.empty(), mistake(LauncherCalls.of(ours.replace("=N", "=1").replace("PORT", "1")).getFirst()));
             for (String typed : foreign.split(", ", -1)) {
                 assertTrue(lazuli(typed.replace("*", "x")).err().contains("'" + ours + "'"), typed);
             }
