@@ -25,6 +25,11 @@ public record Packed(Path file, boolean made, boolean ofFolder, Optional<String>
         return Stream.concat(found.map(what -> "Found " + what + ".").stream(), notes.stream()).toList();
     }
 
+    /** The same without the hints at options, which are news only once. */
+    public List<String> sentencesWithoutHints() {
+        return sentences().stream().filter(sentence -> !sentence.equals(Procfile.PLAIN_NOTE)).toList();
+    }
+
     @Override
     public void close() throws IOException {
         if (made) {

@@ -2,6 +2,7 @@ package io.lazuli.packing;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -27,6 +28,8 @@ public final class RoleFinder {
     /** At the top of a folder these tell that it is a program or the source of one. */
     private static final Pattern OF_PROGRAM = Pattern.compile("pom\\.xml|build\\.gradle(\\.kts)?|requirements\\.txt|Pipfile"
             + "|pyproject\\.toml|composer\\.json|Gemfile|go\\.mod|Cargo\\.toml|META-INF|.*\\.(py|php|rb|go|java|csproj)");
+    private static final Map<String, String> WITHOUT_RECIPE =
+            Map.of("go.mod", "Go", "Gemfile", "Ruby", "composer.json", "PHP", "Cargo.toml", "Rust");
 
     private RoleFinder() {}
 
@@ -88,11 +91,19 @@ public final class RoleFinder {
 
     /** The last possibility. All files of a site are public, so it refuses what looks like the sources of a program. */
     static FoundRoles site(Tree tree) throws IOException, PackingException {
+        if (tree.list("").isEmpty()) {
+            throw PackingException.lacksBuild("found no roles: the folder is empty, or all its files are ignored");
+        }
         if (tree.file(INDEX).isEmpty()) {
+            Optional<String> language = advice(tree).isPresent() ? Optional.empty() : languageWithoutRecipe(tree);
+            if (language.isPresent()) {
+                throw PackingException.lacksBuild("found no roles, and there is no recipe for " + language.get()
+                        + "; add a Dockerfile, or add a Procfile with a line 'web: COMMAND' and give --build-command");
+            }
             throw PackingException.lacksBuild("found no roles: there is no service.conf (at the top or in META-INF/lazuli), "
                     + "no Procfile, "
                     + "no package.json with a start script, no executable jar or WAR in target/ or build/libs/, and no " + INDEX
-                    + advice(tree).map(advice -> "; " + advice).orElse(""));
+                    + advice(tree).or(() -> scriptAdvice(tree)).map(advice -> "; " + advice).orElse(""));
         }
         Optional<String> sign = NodeProject.of(tree).filter(NodeProject::hasSources).map(any -> NodeProject.FILE)
                 .or(() -> tree.list("").stream().filter(OF_PROGRAM.asMatchPredicate()).findFirst());
@@ -103,6 +114,17 @@ public final class RoleFinder {
                     + "; to publish all files, add a service.conf with: roles.web { kind = web, site = \".\" }");
         }
         return new FoundRoles(INDEX, "roles.web { kind = web, site = \".\" }\n", INDEX + ": the web role is a static site");
+    }
+
+    private static Optional<String> languageWithoutRecipe(Tree tree) {
+        return tree.list("").stream().filter(WITHOUT_RECIPE::containsKey).findFirst()
+                .map(file -> WITHOUT_RECIPE.get(file) + " (" + file + ")");
+    }
+
+    private static Optional<String> scriptAdvice(Tree tree) {
+        return tree.list("").stream().filter(name -> name.matches("(app|main|server|index)\\.(py|m?js)")).findFirst()
+                .map(name -> "to run " + name + ", add a Procfile with the line 'web: "
+                        + (name.endsWith(".py") ? "python3 " : "node ") + name + "'");
     }
 
     private static Optional<String> advice(Tree tree) {
@@ -129,7 +151,7 @@ public final class RoleFinder {
         }
         if (tree.list("").stream().anyMatch(name -> name.equals("pom.xml") || name.startsWith("build.gradle"))) {
             return Optional.of("build the project first, or let the cloud do that with 'lazuli deploy "
-                    + (tree.isFile("pom.xml") ? "--build'" : "--build-command COMMAND'"));
+                    + (tree.isFile("pom.xml") ? "--build'" : "--build-command COMMAND', since there is no recipe for Gradle"));
         }
         return tree.list("").stream().filter(name -> name.matches("(?i)(service\\.conf|procfile|index\\.html?)(\\.txt)?"))
                 .filter(name -> !name.equals(INDEX)).findFirst().map(name -> "'" + name + "' must have exactly such a name")

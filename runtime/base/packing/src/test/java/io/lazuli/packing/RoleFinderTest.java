@@ -67,6 +67,9 @@ class RoleFinderTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             README=                                                      | no Procfile, no package.json with a start script
+            go.mod=;main.go=                                             | there is no recipe for Go (go.mod); add a Dockerfile
+            build.gradle=                                                | there is no recipe for Gradle
+            app.py=                                                      | add a Procfile with the line 'web: python3 app.py'
             public/index.html=;README=                                   | if public/ is the site
             Procfile.txt=web: a                                          | 'Procfile.txt' must have
             META-INF/application.xml=;a.war=                             | full Jakarta EE server

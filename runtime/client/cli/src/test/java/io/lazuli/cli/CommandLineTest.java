@@ -137,7 +137,7 @@ class CommandLineTest {
     @Test
     void deployOfNothingNamesTheSamples() {
         assertEquals(1, lazuli("deploy", "no-such-thing"));
-        assertTrue(err().startsWith("lazuli: there is no file and no sample 'no-such-thing'"), err());
+        assertTrue(err().startsWith("lazuli: there is no folder, file or sample 'no-such-thing'"), err());
     }
 
     @Test

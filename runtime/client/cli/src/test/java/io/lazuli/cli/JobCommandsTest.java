@@ -64,9 +64,9 @@ class JobCommandsTest {
         String file = "@" + Files.writeString(directory.resolve("arguments"), "--help");
 
         assertEquals(0, lazuli("jobs", "exec", file));
-        assertEquals(1, lazuli("--project=red", "exec", "shop", file));
+        assertEquals(1, lazuli("--project=red", "exec", "shop/web/first", file));
 
-        assertTrue(err.toString(StandardCharsets.UTF_8).contains("name one instance"));
+        assertTrue(err.toString(StandardCharsets.UTF_8).contains("should be NAME, NAME/ROLE"));
     }
 
     @Test

@@ -99,6 +99,7 @@ class ReleasedBehaviourTest {
         String timeless = cloud.masked(text).replace(directory.toString(), "{dir}").replace("\r", "{cr}")
                 .replaceAll("(?m)^ +\\d+\\.\\d s  ", "{seconds}  ").replaceAll("measured to \\d+ ms", "measured to {n} ms")
                 .replaceAll("which is \\d+[smhd] ago", "which is {age} ago")
+                .replaceAll("\\d+[smhd] ago\\b", "{age} ago").replaceAll("next in \\d+[smhd]", "next in {age}")
                 .replaceAll("(?m)^(\\S+/\\d+ +(?:\\S+ +){4})\\d+[smhd]\\b *", "$1{age}  ").replace("{age}  \n", "{age}\n");
         return timeless.lines().map(line -> line.isEmpty() ? word : word + " " + line).toList();
     }

@@ -48,6 +48,8 @@ class RoleDatabaseTlsTest {
             String output = cloud.command("run", "app/check").text();
 
             assertTrue(output.contains("verified") && output.contains("nothing is imposed"), output);
+            String info = cloud.command("info", "app").text();
+            assertTrue(info.contains("shop: ready, PostgreSQL") && info.contains("check: by hand; run 1 Succeeded"), info);
         }
     }
 }

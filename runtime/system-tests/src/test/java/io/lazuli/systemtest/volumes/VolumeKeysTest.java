@@ -1,6 +1,7 @@
 package io.lazuli.systemtest.volumes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -68,6 +69,14 @@ class VolumeKeysTest {
     }
 
     @Test
+    void thatInstancesShareNothingIsToldOnce() {
+        deploy("memo", "--volume work.data");
+        assertTrue(run("scale memo work=2 --no-wait").text().contains("Instances share nothing"));
+        assertFalse(run("scale memo work=3 --no-wait").text().contains("Instances share nothing"));
+        refused("as in --key ROLE.ports.NAME=VALUE", "set memo --key ports.ssh=22");
+    }
+
+    @Test
     void requestsAtTheSameTimeCannotPassTheQuotaTogether() {
         run("project create small --no-sandbox --max-volumes 2G");
         List<String> names = List.of("part-0", "part-1", "part-2", "part-3");
@@ -121,9 +130,9 @@ class VolumeKeysTest {
                 exec sleep 3600
                 """);
         assertTrue(cloud.command("deploy", diary.toString(), "--name=diary", "--volume=data", "--set=WORD=a", "--min-ready=0")
-                .text().contains("Instances share nothing"));
+                .text().contains("Volume 'data' of worker keeps data/"));
         awaitWords("a");
-        run("set diary --min-ready 0 WORD=b");
+        assertFalse(run("set diary --min-ready 0 WORD=b").text().contains("Volume 'data'"));
         awaitWords("a b");
         String restore = "lazuli volume restore diary/worker/0/data --snapshot ";
         assertTrue(run("rollback diary --min-ready 0").error().contains(restore));
@@ -168,6 +177,27 @@ class VolumeKeysTest {
         refused("--volume worker.db-main=db,", "set notes --volume db/main");
         run("set notes --min-ready 0 --volume worker.db-main=db");
         run("exec notes/worker/0 -- test -f db/main");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aDeploymentIsListedShownOpenedAndEnteredByItsName(@TempDir Path blog) throws IOException {
+        Files.writeString(blog.resolve("service.conf"), """
+                roles.web { kind = web, command = [sleep, 3600], instances = 0 }
+                roles.work { kind = worker, command = [sleep, 3600] }
+                roles.tidy { kind = job, command = ["true"], schedule = "0 3 * * *" }
+                """);
+        run("deploy " + blog + " --name blog --min-ready 0 --volume work.data");
+
+        String url = run("open blog --no-browser").text().strip();
+        assertTrue(url.startsWith("http://blog.localhost:"), url);
+        assertTrue(run("apps").text().lines().anyMatch(line -> line.matches("blog .*running +1/1 +" + url + " .*version 1")));
+        String info = run("info blog").text();
+        List.of("work: worker role, 1 of 1 ready", "web: " + url, "blog/work/0/data at data", "tidy: 0 3 * * *")
+                .forEach(part -> assertTrue(info.contains(part), info));
+        run("exec blog -- test -d data");
+        refused("blog/web has no instance", "exec blog/web -- true");
+        refused("did you mean 'blog'?", "info blgo");
     }
 
     private static void awaitWords(String words) {

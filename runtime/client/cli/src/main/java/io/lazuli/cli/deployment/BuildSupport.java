@@ -10,7 +10,6 @@ import io.lazuli.cli.admin.Patience;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
 import java.net.HttpURLConnection;
-import java.util.Objects;
 import java.util.function.Function;
 
 /** Asks the cloud whether it builds, and what a deployment remembers of that. */
@@ -19,6 +18,7 @@ public final class BuildSupport {
     private final CloudCommand command;
     private final boolean mayBeOffline;
     private Boolean supported;
+    private boolean foundDeployment;
 
     /** @param mayBeOffline whether a cloud that does not answer counts as a new and empty one */
     public BuildSupport(CloudCommand command, boolean mayBeOffline) {
@@ -40,8 +40,14 @@ public final class BuildSupport {
     }
 
     public BuildConfig remembered(String deployment) {
-        return Objects.requireNonNullElse(
-                ask(admin -> admin.call(ConfigApi.SHOW, new OfDeployment(deployment)).build(), null, null), BuildConfig.NONE);
+        ConfigApi.Config config = ask(admin -> admin.call(ConfigApi.SHOW, new OfDeployment(deployment)), null, null);
+        foundDeployment = config != null;
+        return config == null || config.build() == null ? BuildConfig.NONE : config.build();
+    }
+
+    /** Whether {@link #remembered} has found that the deployment exists. */
+    boolean hasFoundDeployment() {
+        return foundDeployment;
     }
 
     /** It names no project, because a setup may have yet to create that. The deploy meets and explains a lack of rights. */

@@ -140,6 +140,7 @@ public final class DeployCommand extends UpdateCommand {
             beginSetup(asked.get(), target.name());
             admin = admin();
         }
+        readBefore(admin, target.name());
         return await(admin, target.name(), submit(admin, given, target, digest, build));
     }
 

@@ -37,6 +37,15 @@ public final class DeploymentLookup {
         }
     }
 
+    /** For what is only worth a note. It is empty after any failure, which the command's next request meets too. */
+    static Optional<Deployment> tryToFind(AdminClient admin, String name) {
+        try {
+            return Optional.of(admin.call(DeploymentApi.SHOW, new OfDeployment(name)));
+        } catch (AdminException | CliException absentOrUnknown) {
+            return Optional.empty();
+        }
+    }
+
     /** Fails with the names of its roles. */
     public static Deployment.Role requireRole(Deployment deployment, String role) {
         return deployment.roles().stream().filter(one -> one.name().equals(role)).findFirst()

@@ -61,7 +61,8 @@ final class ImageFlags {
         int afterDashes = line.contains("--") ? line.size() - line.indexOf("--") - 1 : 0;
         int sources = Math.max(words.size() - afterDashes, image == null ? 1 : 0);
         if (sources > words.size()) {
-            throw new ParameterException(spec.commandLine(), "Missing required parameter: 'FOLDER|FILE|SAMPLE'");
+            throw new ParameterException(spec.commandLine(),
+                    "Missing required parameter: 'FOLDER|FILE|SAMPLE'; 'lazuli deploy .' deploys the current folder");
         }
         if (sources > 1) {
             throw new UnmatchedArgumentException(spec.commandLine(), rest);

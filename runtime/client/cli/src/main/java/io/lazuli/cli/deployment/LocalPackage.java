@@ -21,6 +21,11 @@ record LocalPackage(Path source, Packed packed, boolean isSample) implements Clo
 
     /** Tells what it has found, unless the source is a package already. */
     static LocalPackage open(String named, ProcfileRules rules, Console console) {
+        return open(named, rules, console, true);
+    }
+
+    /** @param withHints whether it also tells of options that the command could have */
+    static LocalPackage open(String named, ProcfileRules rules, Console console, boolean withHints) {
         Optional<Path> sample = sample(named, console);
         Path source = sample.orElse(Path.of(named));
         return packing(named, () -> {
@@ -30,9 +35,9 @@ record LocalPackage(Path source, Packed packed, boolean isSample) implements Clo
             Packed packed = Packer.pack(source, scratch(), rules);
             if (packed.made()) {
                 packed.file().toFile().deleteOnExit();
-                packed.sentences().forEach(console::note);
+                (withHints ? packed.sentences() : packed.sentencesWithoutHints()).forEach(console::note);
             }
-            if (packed.leftOutEnv()) {
+            if (withHints && packed.leftOutEnv()) {
                 console.note("--env-file FILE gives the roles the variables of such a file as settings.");
             }
             return new LocalPackage(source, packed, sample.isPresent());
@@ -85,8 +90,7 @@ record LocalPackage(Path source, Packed packed, boolean isSample) implements Clo
         if (sample.isPresent() && folder) {
             console.note("'" + named + "' is the sample; write ./" + named + " for the folder.");
         } else if (sample.isEmpty() && !folder) {
-            throw new CliException("there is no file and no sample '" + named + "'; samples: " + SampleFiles.names()
-                    + (named.contains(":") ? "; for an image of a registry write --image " + named : ""));
+            throw SourceMistakes.missing(named);
         }
         return sample;
     }

@@ -79,10 +79,14 @@ public final class ScaleCommand extends CloudCommand {
         Map<String, Integer> wanted = Counts.parse(counts);
         AdminClient admin = admin();
         LossGuard.Warning losses = lossGuard.check(admin, EndingCommand.scale(name, wanted));
+        boolean toSeveral = wanted.values().stream().anyMatch(count -> count > 1);
+        Optional<Deployment> before = toSeveral ? DeploymentLookup.tryToFind(admin, name) : Optional.empty();
         Deployment scaled = admin.call(DeploymentApi.SCALE, new DeploymentApi.Scale(name, new DeploymentApi.Counts(wanted)));
         losses.print(console());
         ScalingText.of(scaled, role -> wanted.containsKey(role.name())).forEach(told()::print);
-        VolumesText.of(scaled, role -> wanted.getOrDefault(role.name(), 0) > 1).forEach(told()::print);
+        if (toSeveral) {
+            VolumesText.news(before, scaled).forEach(told()::print);
+        }
         Optional<CliException> failure = awaitInstances(admin);
         if (json) {
             printJson(admin.ask(DeploymentApi.SHOW, new OfDeployment(name)));

@@ -14,6 +14,7 @@ import io.lazuli.packing.SourceFolder;
 import io.lazuli.packing.recipe.Recipes;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,11 @@ final class SourceFinder implements AutoCloseable {
             if (folder.isPresent()) {
                 return ofFolder(closeLater(folder.get()));
             }
+            SourceMistakes.refuseSingleFile(label);
             refuseImageFlags();
+            if (!Files.exists(Path.of(label)) && !SampleFiles.hasSetup(label) && SampleFiles.find(label).isEmpty()) {
+                throw SourceMistakes.missing(label);
+            }
             refuseFolderFlags(flags.asksForBuild(), "a build");
             return asItIs(ProcfileRules.PLAIN);
         });
@@ -93,7 +98,8 @@ final class SourceFinder implements AutoCloseable {
             return source;
         }
         // A hint is not worth the failure of a deploy.
-        boolean couldBeBuilt = need == BuildNeed.OPTIONAL && new BuildSupport(request.command(), true).isSupported();
+        boolean couldBeBuilt = need == BuildNeed.OPTIONAL && !cloud.hasFoundDeployment()
+                && new BuildSupport(request.command(), true).isSupported();
         folder.close();
         refuseImageFlags();
         DeploySource source = asItIs(flags.rules(remembered));
@@ -146,7 +152,7 @@ final class SourceFinder implements AutoCloseable {
 
     private DeploySource asItIs(ProcfileRules rules) {
         acceptBuildFlags(false, false);
-        return new LocalSource(request, closeLater(LocalPackage.open(label, rules, console)));
+        return new LocalSource(request, closeLater(LocalPackage.open(label, rules, console, !cloud.hasFoundDeployment())));
     }
 
     private void refuseImageFlags() {

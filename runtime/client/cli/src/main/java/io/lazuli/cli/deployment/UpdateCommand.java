@@ -46,6 +46,8 @@ abstract class UpdateCommand extends CloudCommand {
 
     /** What the cloud has warned of when it took the change; null if there is nothing. */
     private List<String> warnings;
+    /** The deployment before the change; empty if it is new or was not read. */
+    private Optional<Deployment> before = Optional.empty();
 
     final boolean printsJson() {
         return json;
@@ -54,6 +56,11 @@ abstract class UpdateCommand extends CloudCommand {
     /** For what people are told, also beside JSON. */
     final Console told() {
         return json ? console().besideResults() : console();
+    }
+
+    /** To be called before the change is sent, so that its summary tells only what is new. */
+    final void readBefore(AdminClient admin, String name) {
+        before = noWait ? Optional.empty() : DeploymentLookup.tryToFind(admin, name);
     }
 
     /** Sends a change that can be repeated. */
@@ -67,6 +74,7 @@ abstract class UpdateCommand extends CloudCommand {
         // Fails at once if there is no cloud.
         admin.call(UpdateApi.HISTORY, new OfDeployment(name));
         check.run();
+        readBefore(admin, name);
         Accepted accepted = patiently(() -> admin.call(endpoint, change));
         SettingWarnings.print(console(), accepted);
         return follow(admin, name, accepted);
@@ -87,7 +95,8 @@ abstract class UpdateCommand extends CloudCommand {
         } else if (noWait) {
             told.print(textOfAccepted(name, version));
         } else {
-            new UpdateWatch(admin, told, name, version).follow(effect.equals("cancelling"), Optional.ofNullable(timeoutSeconds));
+            new UpdateWatch(admin, told, name, version).comparingWith(before)
+                    .follow(effect.equals("cancelling"), Optional.ofNullable(timeoutSeconds));
         }
         succeed(admin, name);
         return 0;
@@ -141,6 +150,7 @@ abstract class UpdateCommand extends CloudCommand {
             if (deployed.roles().stream().anyMatch(role -> role.kind().equals("job"))) {
                 console().print("'lazuli jobs " + name + "' lists its jobs, 'lazuli run " + name + "/ROLE' starts one.");
             }
+            VolumesText.news(Optional.empty(), deployed).forEach(console()::print);
             UpdateWatch.printUrls(console(), deployed);
         }
         succeed(admin, name);

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -50,6 +51,7 @@ public final class UpdateWatch {
     private List<Object> earlierFailure = List.of();
     private boolean linesAreShown;
     private boolean summary = true;
+    private Function<Deployment, List<String>> volumeNews = after -> List.of();
 
     public UpdateWatch(AdminClient admin, Console console, String name, int version) {
         this.admin = admin;
@@ -64,13 +66,18 @@ public final class UpdateWatch {
         return this;
     }
 
+    /** Lets the summary tell what has changed about volumes. @param before empty if the deployment is new */
+    UpdateWatch comparingWith(Optional<Deployment> before) {
+        volumeNews = after -> VolumesText.news(before, after);
+        return this;
+    }
+
     /** As tables show the digest of a package. */
     public static String shortDigest(String digest) {
         return digest.substring(0, Math.min(SHOWN_DIGEST_CHARS, digest.length()));
     }
 
     static void printUrls(Console console, Deployment deployment) {
-        VolumesText.of(deployment, role -> true).forEach(console::print);
         deployment.roles().stream().filter(role -> role.urls() != null)
                 .forEach(role -> printUrls(console, role.name(), role.urls()));
         PortsText.of(deployment).forEach(console::print);
@@ -205,6 +212,7 @@ public final class UpdateWatch {
         } else {
             tell(running);
             ScalingText.of(deployment, role -> ScalingText.is(role, Scaling.HELD)).forEach(console::print);
+            volumeNews.apply(deployment).forEach(console::print);
             printUrls(console, deployment);
         }
         TrafficText.of(deployment).forEach(console::print);

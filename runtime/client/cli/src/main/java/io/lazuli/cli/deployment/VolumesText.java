@@ -4,23 +4,44 @@ import io.lazuli.api.fabric.Deployment;
 import io.lazuli.kernel.config.Sizes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Optional;
 
-/** Tells which volumes the roles of a deployment have. */
+/** Tells what is new about the volumes of a deployment. Pure. */
 final class VolumesText {
 
     private VolumesText() {}
 
-    /** One line for each volume of the wanted roles, and what their instances must not expect. */
-    static List<String> of(Deployment deployment, Predicate<Deployment.Role> wanted) {
+    /**
+     * One line for each volume that is new or changed. A role that has several instances with volumes for the first time gets
+     * the lines of all its volumes, and what its instances must not expect.
+     *
+     * @param before empty if the deployment is new
+     */
+    static List<String> news(Optional<Deployment> before, Deployment after) {
         List<String> lines = new ArrayList<>();
-        deployment.roles().stream().filter(role -> role.volumes() != null).filter(wanted).forEach(role -> role.volumes()
-                .forEach(volume -> lines.add("Volume '" + volume.name() + "' of " + role.name() + " keeps " + volume.path()
-                        + "/, up to " + Sizes.format(volume.sizeBytes())
-                        + (role.instances() > 1 ? " for each of its " + role.instances() + " instances." : "."))));
-        if (!lines.isEmpty()) {
+        boolean anyIsSplit = false;
+        for (Deployment.Role role : after.roles()) {
+            Optional<Deployment.Role> earlier = before.stream().flatMap(deployment -> deployment.roles().stream())
+                    .filter(one -> one.name().equals(role.name())).findFirst();
+            boolean split = hasSeveralCopies(role) && earlier.filter(VolumesText::hasSeveralCopies).isEmpty();
+            List<Deployment.DeclaredVolume> known = earlier.map(VolumesText::volumesOf).orElse(List.of());
+            volumesOf(role).stream().filter(volume -> split || !known.contains(volume))
+                    .forEach(volume -> lines.add("Volume '" + volume.name() + "' of " + role.name() + " keeps " + volume.path()
+                            + "/, up to " + Sizes.format(volume.sizeBytes())
+                            + (role.instances() > 1 ? " for each of its " + role.instances() + " instances." : ".")));
+            anyIsSplit |= split;
+        }
+        if (anyIsSplit) {
             lines.add("Instances share nothing: each has its own volume.");
         }
         return lines;
+    }
+
+    private static boolean hasSeveralCopies(Deployment.Role role) {
+        return role.instances() > 1 && !volumesOf(role).isEmpty();
+    }
+
+    private static List<Deployment.DeclaredVolume> volumesOf(Deployment.Role role) {
+        return role.volumes() == null ? List.of() : role.volumes();
     }
 }

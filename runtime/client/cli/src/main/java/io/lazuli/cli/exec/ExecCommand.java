@@ -1,9 +1,12 @@
 package io.lazuli.cli.exec;
 
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.DeploymentApi.ListInstances;
 import io.lazuli.api.shell.ShellApi;
+import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.deployment.DeploymentLookup;
 import io.lazuli.cli.instance.InstanceAddress;
-import io.lazuli.cli.terminal.CliException;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,7 +20,8 @@ public final class ExecCommand extends CloudCommand {
 
     public static final String NAME = "exec";
 
-    @Parameters(index = "0", paramLabel = "NAME/ROLE/INDEX", description = "An instance as 'lazuli ps' shows it.")
+    @Parameters(index = "0", paramLabel = InstanceAddress.LABEL,
+            description = "An instance as 'lazuli ps' shows it, or a deployment or role that has only one.")
     private String name;
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND",
@@ -30,12 +34,15 @@ public final class ExecCommand extends CloudCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        InstanceAddress instance = InstanceAddress.parse(name);
-        if (instance.index() == null) {
-            throw new CliException("name one instance, as in " + name + (instance.role() == null ? "/ROLE/0" : "/0")
-                    + "; 'lazuli ps " + instance.deployment() + "' shows them");
-        }
-        return RemoteShell.run(options(), command, invocation -> admin().connect(ShellApi.EXEC,
+        InstanceAddress given = InstanceAddress.parse(name);
+        AdminClient admin = admin();
+        InstanceAddress instance = instance(admin, given);
+        return RemoteShell.run(options(), command, invocation -> admin.connect(ShellApi.EXEC,
                 new ShellApi.Exec(instance.deployment(), instance.role(), instance.index(), invocation), ShellConnection::new));
+    }
+
+    private static InstanceAddress instance(AdminClient admin, InstanceAddress given) {
+        return given.index() != null ? given : InstanceChoice.only(DeploymentLookup.require(admin, given.deployment()).value(),
+                given.role(), admin.call(DeploymentApi.INSTANCES, ListInstances.of(given.deployment())).instances());
     }
 }

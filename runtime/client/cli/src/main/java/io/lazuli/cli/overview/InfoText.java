@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** The screen of {@code lazuli info}. A section without entries is left out, and a long one is cut. Pure. */
 final class InfoText {
 
-    static final int MAX_ENTRIES = 6;
+    private static final int MAX_ENTRIES = 6;
     private static final int MAX_TROUBLES = 4;
     private static final String UNKNOWN = "state unknown";
 
@@ -98,7 +98,7 @@ final class InfoText {
             InfoTroubles.Finding finding = findings.get(i);
             table.row(i == 0 ? "Troubles" : "", finding.problem());
             if (!finding.cause().isEmpty()) {
-                table.row("", "  Cause: " + finding.cause());
+                table.row("", "  " + finding.cause());
             }
             table.row("", "  What to do: " + finding.remedy());
         }

@@ -66,7 +66,13 @@ public record PackageManifest(List<RoleManifest> roles, String name, Map<String,
         TreeSet<String> unknown = new TreeSet<>(names);
         roles.forEach(role -> unknown.remove(role.name()));
         if (!unknown.isEmpty()) {
-            throw new InvalidPackageException(Code.UNKNOWN_ROLE, "the package has no role '" + unknown.first() + "'; its roles are "
+            String name = unknown.first();
+            boolean isKey = RoleKeys.SETTABLE.stream().anyMatch(key -> key.startsWith(name + "."));
+            throw new InvalidPackageException(Code.UNKNOWN_ROLE, (isKey
+                    ? "'" + name + "' is a key and no role; write the role before it, as in --key "
+                            + (roles.size() == 1 ? roles.getFirst().name() : "ROLE") + "." + name
+                            + ".NAME=VALUE; the package's roles are "
+                    : "the package has no role '" + name + "'; its roles are ")
                     + roles.stream().map(RoleManifest::name).collect(Collectors.joining(", ")));
         }
     }

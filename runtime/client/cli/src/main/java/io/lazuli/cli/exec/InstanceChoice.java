@@ -1,0 +1,43 @@
+package io.lazuli.cli.exec;
+
+import io.lazuli.api.fabric.Deployment;
+import io.lazuli.api.fabric.DeploymentApi.Instance;
+import io.lazuli.cli.deployment.DeploymentLookup;
+import io.lazuli.cli.deployment.StartCommand;
+import io.lazuli.cli.instance.InstanceAddress;
+import io.lazuli.cli.terminal.CliException;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Finds the instance that the name of a deployment or role stands for. Pure. */
+final class InstanceChoice {
+
+    private static final int MAX_NAMED = 8;
+
+    private InstanceChoice() {}
+
+    /**
+     * Fails unless there is exactly one.
+     *
+     * @param role null for all
+     * @param instances of the deployment. One is listed twice while it is updated or moved
+     */
+    static InstanceAddress only(Deployment deployment, String role, List<Instance> instances) {
+        List<Deployment.Role> roles = role == null ? deployment.roles() : List.of(DeploymentLookup.requireRole(deployment, role));
+        String name = deployment.name();
+        String given = role == null ? name : name + "/" + role;
+        List<InstanceAddress> found = instances.stream().filter(one -> role == null || one.role().equals(role))
+                .map(one -> new InstanceAddress(name, one.role(), one.index())).distinct().toList();
+        if (found.size() > 1) {
+            throw new CliException(given + " has " + found.size() + " instances; name one: " + found.stream().limit(MAX_NAMED)
+                    .map(one -> name + "/" + one.role() + "/" + one.index()).collect(Collectors.joining(", "))
+                    + (found.size() > MAX_NAMED ? ", or another of 'lazuli ps " + name + "'" : ""));
+        }
+        if (found.isEmpty()) {
+            throw new CliException(Boolean.TRUE.equals(deployment.stopped()) ? StartCommand.textOfStopped(deployment)
+                    : given + " has no instance now; 'lazuli run -i " + name + "/"
+                            + (roles.size() == 1 ? roles.getFirst().name() : "ROLE") + " -- COMMAND' needs none");
+        }
+        return found.getFirst();
+    }
+}
