@@ -32,6 +32,12 @@ final class Transcript {
 
     private Transcript() {}
 
+    /** The text of the first code block in that language. */
+    static String block(String markdown, String language) {
+        return BLOCK.matcher(markdown).results().filter(block -> block.group(2).equals(language)).findFirst()
+                .orElseThrow(() -> new AssertionError("the page has no block of " + language)).group(3);
+    }
+
     static List<Step> of(String markdown) {
         List<Step> steps = new ArrayList<>();
         for (Matcher block = BLOCK.matcher(markdown); block.find(); ) {
