@@ -62,7 +62,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** What the services of a real node store, held against what they declare. The node has the {@link ToyService} too. */
+/** What the services of a real node store and report, held against what they declare. It has the {@link ToyService} too. */
 @ExtendWith(Fixtures.class)
 @ResourceLock(ContractNode.LOCK)
 @Order(2)
@@ -164,6 +164,7 @@ class RunningServicesTest {
         Set<PartitionId> before = partitions();
         before.addAll(ranges);
         requireDeclared(before);
+        requireScrapeInManual();
         // Packages are blobs from format level 5 on.
         assertEquals(
                 KINDS.stream().filter(kind -> kind.lifetime() != Lifetime.CLOUD && kind.partitions() != PartitionKind.PACKAGE)
@@ -190,6 +191,7 @@ class RunningServicesTest {
         cloud.command("database", "create", "ledger");
         cloud.command("report", "save", "ledger", "one", "select 1");
         requireDeclared(partitions());
+        requireScrapeInManual();
         cloud.command("database", "delete", "ledger", "--yes");
         Await.until("the catalog is empty",
                 () -> Catalog.of(Blocking.await(toy.node().documents().read(Catalog.DOCUMENT))).entries().isEmpty());
@@ -208,6 +210,19 @@ class RunningServicesTest {
                     .join().statusCode());
         }
         requireDeclared(partitions());
+    }
+
+    @Test
+    void theManualHasTheMetricsOfTheProductAndOfItsAlerts() {
+        requireScrapeInManual();
+        MetricsTable table = new MetricsTable();
+        table.requireSameMetricsAsSource();
+        table.requireRowsForAlertsAndDashboard();
+    }
+
+    /** Many series exist only while their deployment, hub or database does, so the tests that have those call this too. */
+    private static void requireScrapeInManual() {
+        new MetricsTable().requireRowsFor(cloud.http("node-1", "GET", "/metrics", "").body());
     }
 
     private static Output runWith(CliService more, Path home, String... words) {
