@@ -16,6 +16,7 @@ import io.lazuli.identity.directory.Randoms;
 import io.lazuli.identity.directory.Tickets;
 import io.lazuli.identity.invite.InvitationRoutes;
 import io.lazuli.identity.invite.Invitations;
+import io.lazuli.identity.invite.KnownSites;
 import io.lazuli.identity.mail.Mailer;
 import io.lazuli.identity.manage.ClientRoutes;
 import io.lazuli.identity.manage.GroupRoutes;
@@ -55,11 +56,13 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** A real directory in memory. It begins with the provider {@code corp}. */
 final class ScriptedIdentities {
 
+    private static final KnownSites NO_SITES = new KnownSites(() -> CompletableFuture.completedStage(List.of()));
     private static final MailServer SMTP = assertDoesNotThrow(() -> new MailServer());
 
     private ScriptedIdentities() {}
@@ -80,7 +83,7 @@ final class ScriptedIdentities {
         Credentials credentials = new Credentials(keys, new Tickets(store, clock), new Passwords(randoms));
         Mailer mailer = new Mailer(keys, credentials.tickets(), Trust.PUBLIC_ROOTS, "lazuli", true);
         mailRoutes(randoms, clock, address).addTo(routes);
-        new UserRoutes(management, holders, credentials, address, mailer).addTo(routes);
+        new UserRoutes(management, holders, credentials, address, mailer, NO_SITES).addTo(routes);
         new RoleSecretRoutes(management, new Workloads(keys, address,
                 untold.fake(LivingDeployments.class, Map.of("find", Optional.of(new LivingDeployments.Deployment("shop", 1)))),
                 new ScriptedAccess())).addTo(routes);
@@ -109,7 +112,7 @@ final class ScriptedIdentities {
                 .forEach(draft::put));
         Tickets tickets = new Tickets(store, clock);
         return new Invitations(new Credentials(keys, tickets, new Passwords(randoms)),
-                new Mailer(keys, tickets, Trust.PUBLIC_ROOTS, "lazuli", true), address, new ScriptedAccess(), null);
+                new Mailer(keys, tickets, Trust.PUBLIC_ROOTS, "lazuli", true), address, new ScriptedAccess(), null, NO_SITES);
     }
 
     /** They begin with a server that accepts mails. They have their own directory, so that the other routes send none. */

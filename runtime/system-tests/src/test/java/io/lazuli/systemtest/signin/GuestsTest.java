@@ -66,7 +66,7 @@ class GuestsTest extends IssuerTests {
                 .shows("Ada Ä&lt;b&gt;").submit().shows(wiki.origin() + "/m?invited=yes#top").text();
         assertFalse(sent.contains("token="), sent);
         String link = linkTo("ada+x@example.org");
-        FormBrowser ada = new FormBrowser().open(link).shows("olga has invited you");
+        FormBrowser ada = new FormBrowser().open(link).shows("olga has invited you to " + wiki.origin().replace("http://", ""));
         FormBrowser secondTab = ada.copy();
         join(ada.submit("password", "short", "again", "short").shows("10 to 256"));
         assertEquals(wiki.origin() + "/join?k=proof7", wiki.signIn(ada, ada.location()));
@@ -87,6 +87,36 @@ class GuestsTest extends IssuerTests {
         assertFalse(output("grant", "list").contains("ada+x"));
         cloud.command("user", "promote", "ada+x@example.org");
         assertEquals(200, site("shop").as(ada).status("/"));
+    }
+
+    @Test
+    void aMailNamesTheSiteOnlyIfTheProjectServesIt() {
+        String wiki = site("wiki").origin();
+        cloud.command("project", "invite", "office", "hal@example.org", "--landing", wiki + "/start");
+        String named = mails.awaitMailTo("hal@example.org");
+        assertTrue(named.contains("invited to " + wiki.replace("http://", "") + ", a site of the project"), named);
+
+        cloud.command("project", "invite", "office", "ivy@example.org", "--landing", site("shop").origin() + "/");
+        String unnamed = mails.awaitMailTo("ivy@example.org");
+        assertTrue(unnamed.contains("invited to the project") && !unnamed.contains("shop.localhost"), unnamed);
+    }
+
+    @Test
+    void anOwnerIsLedToTheSiteThatTheGroupWasMadeFor() {
+        for (String deployment : List.of("wiki", "shop")) {
+            cloud.command("group", "create", deployment + "-owners", "--description",
+                    "The owners of deployment/" + deployment + " in project/office");
+        }
+        String link = output("user", "create", "odil", "--mail", "odil@example.org", "--group", "wiki-owners", "--group",
+                "shop-owners").strip();
+        String wiki = site("wiki").origin();
+        String owner = "You are an owner of " + wiki.replace("http://", "") + ".";
+        assertTrue(mails.awaitMailTo("odil@example.org").contains(owner));
+
+        String page = new FormBrowser().open(link).shows(owner).submit("password", PASSWORD, "again", PASSWORD)
+                .shows("Your new password is set.").shows("href=\"" + wiki + "/\">Open wiki.localhost").text();
+
+        assertFalse(page.contains("shop.localhost") || page.contains("You can close this page"), page);
     }
 
     @Test

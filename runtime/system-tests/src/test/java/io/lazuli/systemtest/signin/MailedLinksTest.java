@@ -103,7 +103,9 @@ class MailedLinksTest {
 
         FormBrowser reset = new FormBrowser().open(link).submit("code", nextCode(seed)).shows("Choose a password");
         FormBrowser secondTab = reset.copy();
-        reset.submit("password", NEW_PASSWORD, "again", NEW_PASSWORD).shows("You are signed in");
+        reset.submit("password", NEW_PASSWORD, "again", NEW_PASSWORD).shows("You are signed in")
+                .shows("Your password has been changed.");
+        assertFalse(reset.copy().open(url).text().contains("has been changed"));
         secondTab.submit("password", PASSWORD, "again", PASSWORD).shows("has expired");
         new FormBrowser().open(link).shows("Get a new link");
         desk.open(url).signIn("ada", PASSWORD).shows("is wrong").signIn("ada", NEW_PASSWORD).submit("code", nextCode(seed))

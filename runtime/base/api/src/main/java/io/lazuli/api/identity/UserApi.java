@@ -59,7 +59,15 @@ public final class UserApi {
     public static final int MIN_PASSWORD_LENGTH = 10;
     public static final int MAX_PASSWORD_LENGTH = 256;
 
+    /** Follows the name of a deployment in that of the group which its setup makes for its owners. */
+    public static final String OWNERS_GROUP_SUFFIX = "-owners";
+
     private UserApi() {}
+
+    /** Returns the description that tells the group of a deployment's owners from another group of that name. It is stored. */
+    public static String ownersGroupDescription(String deployment, String project) {
+        return "The owners of deployment/" + deployment + " in project/" + project;
+    }
 
     public record OfName(@InPath String name) {}
 

@@ -21,9 +21,8 @@ record OwnersGroup(String name, String description, String defaultOwner, Optiona
     private static final String OF_USER = "user/";
 
     static OwnersGroup read(AdminClient cloud, String deployment, String project, Optional<String> named, boolean maySee) {
-        String name = deployment + "-owners";
-        return new OwnersGroup(name, "The owners of deployment/" + deployment + " in project/" + project, project + "-owner",
-                named,
+        String name = deployment + UserApi.OWNERS_GROUP_SUFFIX;
+        return new OwnersGroup(name, UserApi.ownersGroupDescription(deployment, project), project + "-owner", named,
                 maySee ? Lookup.find(cloud, UserApi.GROUP, new UserApi.OfName(name)) : Optional.empty());
     }
 

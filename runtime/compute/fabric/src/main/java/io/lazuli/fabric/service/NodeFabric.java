@@ -50,6 +50,7 @@ import io.lazuli.service.ServiceContext;
 import io.lazuli.service.UploadDirectory;
 import io.lazuli.service.databases.DatabaseBindings;
 import io.lazuli.service.databases.DatabaseUsers;
+import io.lazuli.service.identity.DeploymentSites;
 import io.lazuli.service.identity.SignInGroups;
 import io.lazuli.service.keys.SecretValues;
 import io.lazuli.service.periodic.Periodic;
@@ -135,6 +136,7 @@ public final class NodeFabric implements Service {
                 ? CompletableFuture.completedStage(Map.of())
                 : fabric.work().thenApply(all -> all.stream().collect(Collectors.toMap(
                         Work::deployment, work -> work.scalings().stream().map(Work.Scaling::role).toList()))));
+        node.provide(DeploymentSites.class, new FabricSites(fabric, role -> node.require(WebUrls.class).of(role)));
         node.provide(SignInGroups.class, () -> fabric.updates().signInGroups());
         node.provide(Hooks.DiagnosisTopic.class, new Hooks.DiagnosisTopic(IsolationApi.ROUTES_TOPIC, () -> RoutesOnCloudNames.in(
                 Blocking.await(fabric.deployments()), CloudNames.of(node.system()), settings.cloudDomain())));

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /** Sends and accepts invitations into projects. The caller checks who may invite. It blocks, and throws {@link ApiException}. */
 public record Invitations(Credentials credentials, Mailer mailer, IssuerAddress address, Projects projects,
-        LivingDeployments deployments) {
+        LivingDeployments deployments, KnownSites sites) {
 
     public static final int LIFETIME_DAYS = 7;
 
@@ -107,8 +107,9 @@ public record Invitations(Credentials credentials, Mailer mailer, IssuerAddress 
 
     /** It has no text that the inviter has typed, so nobody sends messages of their own in the cloud's name. */
     private Mail mailOf(Invitation invitation, String url, String cloudName) {
-        return new Mail(invitation.mail(), "An invitation to " + cloudName, String.join("\n\n",
-                summary(invitation) + " To accept, open this link:", url,
+        Optional<String> site = sites.hostOf(invitation);
+        return new Mail(invitation.mail(), "An invitation to " + site.orElse(cloudName), String.join("\n\n",
+                summary(invitation, site) + " To accept, open this link:", url,
                 "There you create an account at " + cloudName + ", or sign in with one that you have. The link is for you"
                         + " alone, and works for " + LIFETIME_DAYS + " days.",
                 "If you did not expect this, ignore it. No account is made without you.\n"));
@@ -116,11 +117,15 @@ public record Invitations(Credentials credentials, Mailer mailer, IssuerAddress 
 
     /** Says who invites to what. A guest chooses the own display name, so that is not used. */
     public String summary(Invitation invitation) {
+        return summary(invitation, sites.hostOf(invitation));
+    }
+
+    private String summary(Invitation invitation, Optional<String> site) {
         Directory directory = lease().last().directory();
         return directory.find(User.class, invitation.inviterId())
                 .map(user -> user.displayName().isEmpty() || directory.isGuest(user.id()) ? user.name() : user.displayName())
-                .map(name -> name + " has invited you").orElse("You are invited") + " to the project “" + invitation.project()
-                + "”.";
+                .map(name -> name + " has invited you").orElse("You are invited") + " to "
+                + site.map(host -> host + ", a site of ").orElse("") + "the project “" + invitation.project() + "”.";
     }
 
     /** An invitation that stands, or one that was accepted and still leads its user to the landing. */

@@ -10,8 +10,10 @@ import java.time.Duration;
  */
 public record MailTexts(String sender) {
 
-    public Mail invitation(User user, String link, Duration lifetime) {
-        return withLink(user, "Your account at " + sender, "An account at " + sender + " is waiting for you.", link, lifetime,
+    /** @param ownedSites the hosts of the sites that the user owns; may be empty */
+    public Mail invitation(User user, String ownedSites, String link, Duration lifetime) {
+        return withLink(user, "Your account at " + sender, "An account at " + sender + " is waiting for you."
+                + (ownedSites.isEmpty() ? "" : " You are an owner of " + ownedSites + "."), link, lifetime,
                 "After that, ask your administrator for a new one.");
     }
 

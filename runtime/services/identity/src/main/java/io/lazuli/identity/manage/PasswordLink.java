@@ -4,6 +4,7 @@ import io.lazuli.api.Call;
 import io.lazuli.api.identity.UserApi;
 import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.Fact.User;
+import io.lazuli.identity.invite.KnownSites;
 import io.lazuli.identity.mail.MailException;
 import io.lazuli.identity.mail.MailTexts;
 import io.lazuli.identity.mail.Mailer;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 record PasswordLink(UserApi.Invited reply, Directory directory, Duration lifetime, boolean replacesPassword) {
 
     /** The change is stored, so a mail that fails is only a warning. It blocks. */
-    UserApi.Invited mailedBy(Mailer mailer, Call call) {
+    UserApi.Invited mailedBy(Mailer mailer, KnownSites sites, Call call) {
         User user = directory.require(User.class, reply.user().id());
         if (reply.link() == null || !mailer.isOn(directory) || user.mail().isEmpty()
                 || directory.validityOf(user.id()).disabled()) {
@@ -29,7 +30,7 @@ record PasswordLink(UserApi.Invited reply, Directory directory, Duration lifetim
         MailTexts texts = new MailTexts(mailer.senderName(directory));
         try {
             mailer.send(replacesPassword ? texts.resetByOwner(user, reply.link(), lifetime)
-                    : texts.invitation(user, reply.link(), lifetime));
+                    : texts.invitation(user, KnownSites.hostsOf(sites.ownedBy(directory, user.id())), reply.link(), lifetime));
         } catch (MailException e) {
             return notMailed(e.getMessage());
         } catch (RuntimeException e) {

@@ -22,6 +22,7 @@ import io.lazuli.identity.directory.Randoms;
 import io.lazuli.identity.directory.SecondFactors;
 import io.lazuli.identity.directory.Secret;
 import io.lazuli.identity.directory.Urls;
+import io.lazuli.identity.invite.KnownSites;
 import io.lazuli.identity.mail.Mailer;
 import io.lazuli.identity.token.DirectoryLease;
 import io.lazuli.identity.token.IssuerAddress;
@@ -36,7 +37,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The routes of users. */
-public record UserRoutes(Management management, Holders holders, Credentials credentials, IssuerAddress address, Mailer mailer) {
+public record UserRoutes(Management management, Holders holders, Credentials credentials, IssuerAddress address, Mailer mailer,
+        KnownSites sites) {
 
     public static final int MAX_LOCAL_USERS = 10_000;
 
@@ -49,9 +51,9 @@ public record UserRoutes(Management management, Holders holders, Credentials cre
             Directory directory = lease().now().directory();
             return shown(directory, directory.require(User.class, request.name()));
         });
-        management.serve(routes, UserApi.CREATE_USER, (request, call) -> create(request, call).mailedBy(mailer, call));
+        management.serve(routes, UserApi.CREATE_USER, (request, call) -> create(request, call).mailedBy(mailer, sites, call));
         management.serve(routes, UserApi.CHANGE_USER, this::change);
-        management.serve(routes, UserApi.RESET_USER, (request, call) -> reset(request, call).mailedBy(mailer, call));
+        management.serve(routes, UserApi.RESET_USER, (request, call) -> reset(request, call).mailedBy(mailer, sites, call));
         management.serve(routes, UserApi.SIGN_OUT_USER, (request, call) -> lease().change(draft -> {
             User user = draft.before().require(User.class, request.name());
             renew(draft, user, draft.before().validityOf(user.id()).disabled());

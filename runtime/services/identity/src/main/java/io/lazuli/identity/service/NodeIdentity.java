@@ -20,6 +20,7 @@ import io.lazuli.identity.directory.Randoms;
 import io.lazuli.identity.directory.Tickets;
 import io.lazuli.identity.invite.InvitationRoutes;
 import io.lazuli.identity.invite.Invitations;
+import io.lazuli.identity.invite.KnownSites;
 import io.lazuli.identity.mail.Mailer;
 import io.lazuli.identity.mail.ResetMails;
 import io.lazuli.identity.manage.ClientRoutes;
@@ -63,6 +64,7 @@ import io.lazuli.service.ServiceContext;
 import io.lazuli.service.StopStage;
 import io.lazuli.service.audit.AuditTrail;
 import io.lazuli.service.blobs.DriveAddress;
+import io.lazuli.service.identity.DeploymentSites;
 import io.lazuli.service.identity.IdentityGrants;
 import io.lazuli.service.identity.LivingDeployments;
 import io.lazuli.service.identity.SignInGroups;
@@ -132,12 +134,14 @@ public final class NodeIdentity implements Service {
         node.provide(IdentityGrants.class, grants);
         node.provide(ProjectData.class, grants);
         node.provide(Hooks.ReplaceKeys.class, () -> keys.roll(true));
-        Invitations invitations = new Invitations(credentials, mailer, address, projects, node.require(LivingDeployments.class));
+        KnownSites knownSites = new KnownSites(node.require(DeploymentSites.class));
+        Invitations invitations =
+                new Invitations(credentials, mailer, address, projects, node.require(LivingDeployments.class), knownSites);
         node.provide(Issuer.class, new Issuer(address, node.place().cloudName(), settings.cookieSuffix(node.place().cloudName()),
                 cipher, tokens, sites, credentials, providers, trail, mailer, resets, devicePasswords, invitations));
         node.backup(ItemKind.IDENTITY, new DirectoryTransfer(lease, keyring, node.rows(), projects, workloads));
         node.routes(routes -> {
-            new UserRoutes(management, holders, credentials, address, mailer).addTo(routes);
+            new UserRoutes(management, holders, credentials, address, mailer, knownSites).addTo(routes);
             new PolicyRoutes(management, keys, address, node.place().development()).addTo(routes);
             new RoleSecretRoutes(management, workloads).addTo(routes);
             new MailRoutes(management, keys, mailer, address).addTo(routes);

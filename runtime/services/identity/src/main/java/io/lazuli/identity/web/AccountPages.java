@@ -6,10 +6,12 @@ import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
 import io.lazuli.identity.directory.Urls;
+import io.lazuli.identity.invite.KnownSites;
 import io.lazuli.identity.token.Claims;
 import io.lazuli.identity.token.Session;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.security.identity.Principal;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,9 +38,13 @@ record AccountPages(Issuer issuer, Authorizations visits) {
     }
 
     WebReply page(Browser browser, Principal user) {
-        Page page = visits.page("You are signed in").text(Authorizations.nameOf(user))
-                .text("You can close this page, or open an application.");
-        JoinPages.linkHome(page, issuer.lease().last().directory(), user);
+        Page page = visits.page("You are signed in").notice(browser.notice()).text(Authorizations.nameOf(user));
+        List<String> sites = Stream.concat(issuer.sitesOwnedBy(user.id()).stream(),
+                JoinPages.homeOf(issuer.lease().last().directory(), user).stream()).distinct().toList();
+        sites.forEach(url -> page.mainLink("Open " + KnownSites.hostOf(url), url));
+        if (sites.isEmpty()) {
+            page.text("You can close this page, or open an application.");
+        }
         if (!user.groups().isEmpty()) {
             page.hint("Groups: " + String.join(", ", user.groups()));
         }

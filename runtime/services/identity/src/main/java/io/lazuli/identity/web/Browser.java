@@ -55,6 +55,7 @@ final class Browser {
     private final String proof;
     private String secret;
     private String address = "";
+    private String notice = "";
 
     Browser(Issuer issuer, WebRequest request) {
         this.issuer = issuer;
@@ -79,6 +80,16 @@ final class Browser {
     /** It is empty to leave the address as it is. */
     String address() {
         return address;
+    }
+
+    /** Sets what the page that answers this request says first, whichever step of the sign-in that is. */
+    void showNotice(String text) {
+        notice = text;
+    }
+
+    /** It is empty if there is none. */
+    String notice() {
+        return notice;
     }
 
     String proof() {

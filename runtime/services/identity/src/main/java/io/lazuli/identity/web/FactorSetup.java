@@ -45,7 +45,7 @@ record FactorSetup(Issuer issuer, Authorizations visits, SignInChecks checks, Bi
         }
         boolean required = SecondFactors.of(directory, proven.user().id()).required();
         String step = sealed(browser, proven);
-        Page page = visits.page("Protect your account")
+        Page page = visits.page("Protect your account").notice(browser.notice())
                 .text((required ? "A password alone is not enough here. " : "") + ABOUT_PASSKEYS).problem(problem);
         issuer.passkeys().askForNewPasskey(page, browser, directory, proven.user(), PATH, fields(step, "passkey"));
         page.or().ownForm(PATH, browser, fields(step, "totp")).submitPlainly("Use an authenticator app");
@@ -99,7 +99,7 @@ record FactorSetup(Issuer issuer, Authorizations visits, SignInChecks checks, Bi
 
     Page totpPage(Browser browser, CodeStep step, User user, String problem) {
         String uri = Totp.uri(step.newSeed(), issuer.cloudName(), user.name());
-        return visits.page("Set up your authenticator")
+        return visits.page("Set up your authenticator").notice(browser.notice())
                 .text("Scan this with an authenticator app, or type the key into it. Then enter the six digits that it shows.")
                 .qrCode(uri).code(step.newSeed().replaceAll("(.{4})(?!$)", "$1 ")).link("Open an app on this device", uri)
                 .problem(problem).ownForm(SecondFactorSignIn.CODE, browser, Map.of("step", issuer.cipher().seal(step)))

@@ -6,6 +6,7 @@ import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.identity.directory.Urls;
 import io.lazuli.identity.invite.InvitationRules;
 import io.lazuli.identity.invite.Invitations;
+import io.lazuli.identity.invite.KnownSites;
 import io.lazuli.identity.token.SiteSignIn;
 import io.lazuli.security.identity.Admissions;
 import io.lazuli.security.identity.BrowserSignIn.Proposal;
@@ -27,7 +28,7 @@ record InvitePages(Issuer issuer, Authorizations visits) {
         boolean byMail = issuer.mailer().isOn(issuer.lease().last().directory());
         String name = IdentityNames.cleaned(proposal.name());
         return visits.page("Invite somebody").text("Invite " + (name.isEmpty() ? "this person" : name) + " to "
-                        + JoinPages.hostOf(proposal.site().origin()) + "?")
+                        + KnownSites.hostOf(proposal.site().origin()) + "?")
                 .code(Invitations.checkedMail(proposal.mail()))
                 .text("Whoever accepts can sign in to the applications of the project “" + project + "”.")
                 .ownForm(SiteSignIn.INVITE_PATH, browser, Map.of("proposal", browser.request().get("proposal")))

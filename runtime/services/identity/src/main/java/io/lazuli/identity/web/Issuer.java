@@ -19,6 +19,7 @@ import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.security.identity.IdentityException;
 import io.lazuli.security.identity.Principal;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -52,6 +53,11 @@ public record Issuer(IssuerAddress address, String cloudName, String cookieSuffi
 
     Tickets tickets() {
         return credentials.tickets();
+    }
+
+    /** Returns the URLs of the sites that the user owns. It blocks. */
+    List<String> sitesOwnedBy(String userId) {
+        return invitations.sites().ownedBy(lease().last().directory(), userId);
     }
 
     Clients clients() {

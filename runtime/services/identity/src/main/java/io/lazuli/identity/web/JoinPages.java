@@ -138,14 +138,10 @@ final class JoinPages {
                 "accepted the invitation of " + invitation.mail() + " by " + invitation.inviter() + how);
     }
 
-    /** Leads a guest from the account's page to the application that the invitation was for. */
-    static void linkHome(Page page, Directory directory, Principal user) {
-        directory.find(Guest.class, user.id())
+    /** Returns the URL of the application that a guest's invitation was for. */
+    static Optional<String> homeOf(Directory directory, Principal user) {
+        return directory.find(Guest.class, user.id())
                 .filter(guest -> !guest.homeUrl().isEmpty() && user.admissions().projects().contains(guest.project()))
-                .ifPresent(guest -> page.link("Open " + hostOf(guest.homeUrl()), guest.homeUrl()));
-    }
-
-    static String hostOf(String url) {
-        return url.replaceFirst("^https?://([^/]+).*", "$1");
+                .map(Guest::homeUrl);
     }
 }

@@ -9,6 +9,7 @@ import io.lazuli.identity.directory.Fact.User;
 import io.lazuli.identity.directory.SecondFactors;
 import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
+import io.lazuli.identity.invite.KnownSites;
 import io.lazuli.identity.token.Session;
 import java.util.List;
 import java.util.Map;
@@ -136,6 +137,8 @@ final class LocalSignIn {
         SessionValidity validity = credentials.setPassword(user, request.get("password"), allowed)
                 .orElseThrow(Authorizations::expired);
         issuer.trail().changed(request, "user/" + user.name(), "password set");
+        // An invitation and a reset by an owner have the same kind of link, so its notice must fit both.
+        browser.showNotice(action.equals(NEW_PASSWORD) ? "Your password has been changed." : "Your new password is set.");
         return next.apply(validity);
     }
 
@@ -146,7 +149,9 @@ final class LocalSignIn {
     }
 
     private Page passwordPage(Browser browser, User user, String action, String token, String problem) {
-        return visits.page("Choose a password").text("Your user name is " + user.name() + ". The password needs at least "
+        String sites = KnownSites.hostsOf(issuer.sitesOwnedBy(user.id()));
+        return visits.page("Choose a password").text((sites.isEmpty() ? "" : "You are an owner of " + sites + ". ")
+                        + "Your user name is " + user.name() + ". The password needs at least "
                         + UserApi.MIN_PASSWORD_LENGTH + " characters. A few unrelated words make a good one.").problem(problem)
                 .ownForm(action, browser, Map.of("token", token)).userName(user.name())
                 .field("New password", "password", "new-password", "").field("Once more", "again", "new-password", "")

@@ -64,6 +64,11 @@ final class Page {
         return message.isEmpty() ? this : add("<p class=\"problem\" role=\"alert\">%s</p>", sentence(message));
     }
 
+    /** Says that something has succeeded. An empty one is left out. */
+    Page notice(String text) {
+        return text.isEmpty() ? this : add("<p class=\"notice\" role=\"status\">%s</p>", text);
+    }
+
     /** A form that goes to the issuer itself, and so gets the browser's binding and proof. */
     Page ownForm(String action, Browser browser, Map<String, String> hidden) {
         Map<String, String> fields = new TreeMap<>(hidden);
@@ -118,6 +123,11 @@ final class Page {
 
     Page link(String label, String url) {
         return add("<a class=\"button plain\" href=\"%s\">%s</a>", url, label);
+    }
+
+    /** For the link that most people follow from this page. */
+    Page mainLink(String label, String url) {
+        return add("<a class=\"button\" href=\"%s\">%s</a>", url, label);
     }
 
     Page heading(String text) {

@@ -65,7 +65,8 @@ record SecondFactorSignIn(Issuer issuer, Authorizations visits, SignInChecks che
         SecondFactors factors = SecondFactors.of(directory, user.id());
         boolean passkey = factors.hasPasskeyAt(issuer.passkeys().host());
         Map<String, String> hidden = Map.of("step", issuer.cipher().seal(step));
-        Page page = visits.page(factors.totp() && !passkey ? "Enter your code" : "Confirm that it is you").problem(problem);
+        Page page = visits.page(factors.totp() && !passkey ? "Enter your code" : "Confirm that it is you")
+                .notice(browser.notice()).problem(problem);
         if (passkey) {
             page.text("The account " + user.name() + " is protected by a passkey.");
             issuer.passkeys().askForPasskey(page, browser, directory, Optional.of(user.id()), hidden);
