@@ -34,8 +34,11 @@ final class DamageReport {
                 return "Nothing can be restored.";
             }
             List<String> lost = new ArrayList<>(items.isEmpty() ? List.of() : List.of(items.toString()));
-            unlistedKinds.forEach(kind -> lost.add("some or all " + kind.word() + " data"));
-            return "Cannot be restored: " + String.join(", ", lost) + ".";
+            if (!unlistedKinds.isEmpty()) {
+                lost.add("some or all data of these kinds: "
+                        + String.join(", ", unlistedKinds.stream().map(ItemKind::word).toList()));
+            }
+            return "Cannot be restored: " + String.join("; ", lost) + ".";
         }
     }
 

@@ -125,7 +125,7 @@ record Manifests(List<Found> readable, Map<String, String> unreadable) {
 
     private static Manifest parse(String id, byte[] bytes) {
         if (!id.endsWith(checksum(bytes))) {
-            throw new DamageException("does not have the checksum that its name ends with");
+            throw new DamageException("has changed since it was written");
         }
         try {
             JsonNode json = TransferJson.MAPPER.readTree(bytes);

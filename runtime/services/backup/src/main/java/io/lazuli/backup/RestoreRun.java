@@ -286,9 +286,10 @@ final class RestoreRun {
 
     private void requireNoObstacle() {
         if (!obstacles.isEmpty()) {
-            throw new BackupException(Reason.FAILED, "nothing was restored, because of " + obstacles
+            throw new BackupException(Reason.FAILED, (damageIsAnObstacle ? "backup " + generation.id() + " is damaged: " : "")
+                    + "nothing was restored, because of " + obstacles
                     + "; to restore the rest, add --except " + obstructed.toString().replace(", ", ",")
-                    + (damageIsAnObstacle ? "; the damaged backup is " + generation.id() + ", and " + TRY_ANOTHER : ""));
+                    + (damageIsAnObstacle ? "; " + TRY_ANOTHER : ""));
         }
     }
 

@@ -110,9 +110,8 @@ final class Verification {
         if (damaged.isEmpty() && PackIndex.crc32(bytes, bytes.length) == index.get().crc32()) {
             return new Checked(pack, bytes.length, "", damaged);
         }
-        String problem = bytes.length == pack.lengthBytes() ? "does not have its checksum" : "does not have its length";
-        String extent = damaged.cardinality() + " of " + pack.pieces() + " pieces are damaged";
-        return new Checked(pack, bytes.length, problem + "; " + extent, damaged);
+        String problem = bytes.length == pack.lengthBytes() ? "has changed since it was written" : "has the wrong size";
+        return new Checked(pack, bytes.length, problem, damaged);
     }
 
     private static Checked lost(Pack pack, String problem) {
@@ -134,7 +133,7 @@ final class Verification {
     private void blame(Catalog catalog, String piece, String generation) {
         List<Catalog.Copy> copies = catalog.copies(piece);
         if (copies.isEmpty()) {
-            problems.putIfAbsent(Manifests.fileOf(generation), "names pieces that no index has, such as " + piece);
+            problems.putIfAbsent(Manifests.fileOf(generation), "needs data whose files are missing or unreadable");
             affect(Manifests.fileOf(generation), generation);
         }
         for (Catalog.Copy copy : copies) {

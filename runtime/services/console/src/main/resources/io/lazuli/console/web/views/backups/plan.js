@@ -53,8 +53,8 @@ const damageNotice = verification => notice(
     title: isHarmful(verification) ? 'Some backups are damaged.' : 'All backups can be restored.',
   },
   verification.advice.split('\n').map(line => h('p', { class: 'wrap' }, userText(line))),
-  h('p', { class: 'small wrap' }, `${plural(verification.damagedFiles, 'file was', 'files were')} damaged. `,
-    userText(verification.damages.map(({ file }) => file).join(', '))));
+  h('p', { class: 'small' }, `${plural(verification.damagedFiles, 'file was', 'files were')} damaged.`),
+  h('ul', { class: 'small wrap' }, verification.damages.map(({ file, problem }) => h('li', userText(`${file} ${problem}.`)))));
 
 const planFacts = ({ plan, nodes, nextAtMillis, verification }) => facts([
   ['Schedule', plan.schedule ? [scheduleText(plan.schedule), ` (${plan.timeZone})`] : 'None; only when you ask for a backup'],
