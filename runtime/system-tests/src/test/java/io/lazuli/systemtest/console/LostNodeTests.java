@@ -5,6 +5,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** The node that serves the page is killed. */
@@ -20,6 +21,7 @@ abstract class LostNodeTests extends ConsoleTests {
         cloud.kill("node-1");
         Locator banner = page.locator(".lost-node");
         assertThat(banner).containsText("node-1 does not answer");
+        assertThat(banner.locator("code")).hasText(Pattern.compile("lazuli up|sudo systemctl start lazuli"));
         if (!alone) {
             Object secret = page.evaluate("localStorage['lazuli-session-secret']");
             assertThat(link("Open on node-2")).hasAttribute("href", living + "/#session=" + secret + ";/manual/jobs?from=here");

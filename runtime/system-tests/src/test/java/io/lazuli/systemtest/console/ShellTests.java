@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.RequestOptions;
 import com.sun.net.httpserver.HttpServer;
@@ -154,7 +156,7 @@ abstract class ShellTests extends ConsoleTests {
     @Test
     void theManualsSearchFindsAPageByItsQuestion() {
         Map.of("nightly job", "jobs", "restore a volume", "volume-snapshots", "add a machine", "several-machines",
-                "handle a queue", "queue-roles").forEach((words, name) -> {
+                "handle a queue", "queue-roles", "restoring a volume", "volume-snapshots").forEach((words, name) -> {
                     open("/manual?q=" + words.replace(" ", "%20"));
                     assertThat(page.locator(".manual-results a").first()).hasAttribute("href", "#/manual/" + name);
                 });
@@ -206,6 +208,18 @@ abstract class ShellTests extends ConsoleTests {
         page.getByLabel("Main").getByText("Manual").click();
         assertThat(heading()).isFocused();
         assertThat(page.getByLabel("Main")).isHidden();
+    }
+
+    @Test
+    void theHeaderIsWholeOnAPhone() {
+        open("/manual/jobs");
+        assertThat(page.locator(".cloud-state .badge")).isVisible();
+        for (int width : new int[] {320, 390}) {
+            page.setViewportSize(width, 800);
+            page.locator(".topbar :is(.menu-button, select, input, .badge)").all().forEach(part ->
+                    assertThat(part).isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1)));
+            assertTrue(page.locator(".search input").boundingBox().width > width * 0.7, "the search has a row at " + width);
+        }
     }
 
     private void signIn(String token) {

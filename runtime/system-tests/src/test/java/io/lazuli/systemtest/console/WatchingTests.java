@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
 import io.lazuli.api.ApiJson;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -55,15 +56,34 @@ abstract class WatchingTests extends ConsoleTests {
         status.putArray("problems")
                 .add("node-9 is gone, with its <b>copies</b>; others serve them. Start it, or: lazuli node replace node-9")
                 .add("group 1 has no leader, so its data can be neither read nor written. Start the nodes that are down");
-        page.route("**/api/v1/status", route -> route.fulfill(new Route.FulfillOptions().setBody(status.toString())));
-        page.route("**/api/v1/live*", route -> route.fulfill(new Route.FulfillOptions()
-                .setContentType("text/event-stream").setBody("event: status\ndata: " + status + "\n\n")));
-        open("/");
+        openOverviewWith(status);
 
         assertThat(page.locator(".health h2")).hasText("Some data can be neither read nor written.");
         assertThat(page.locator(".issues li").first()).containsText("Start the nodes that are down");
         assertThat(page.locator(".issues li").nth(1)).containsText("<b>copies</b>");
-        assertThat(page.locator(".issues code").first()).hasText("lazuli node replace node-9");
+        assertThat(page.locator(".issues li").nth(1).locator("code")).hasText("lazuli node replace node-9");
+    }
+
+    @Test
+    void theOverviewSaysHowToStartANodeThatIsDownBeforeHowToReplaceIt() {
+        ObjectNode status = (ObjectNode) api("GET", "/status", null);
+        status.putArray("problems").add("node-9 is gone, with its copies of group 0; the other nodes serve them. "
+                + "Start node-9 again, or, if its data are lost: lazuli node replace node-9");
+        Map.of("development", "lazuli up", "production", "sudo systemctl start lazuli").forEach((mode, start) -> {
+            openOverviewWith(status.put("mode", mode));
+            page.reload();
+
+            Locator issue = page.locator(".issues li").first();
+            assertThat(issue.locator("code")).hasText(new String[] {start, "lazuli node replace node-9"});
+            assertThat(issue.locator("a")).hasText(new String[] {"How to start it", "How to replace it"});
+        });
+    }
+
+    private void openOverviewWith(ObjectNode status) {
+        page.route("**/api/v1/status", route -> route.fulfill(new Route.FulfillOptions().setBody(status.toString())));
+        page.route("**/api/v1/live*", route -> route.fulfill(new Route.FulfillOptions()
+                .setContentType("text/event-stream").setBody("event: status\ndata: " + status + "\n\n")));
+        open("/");
     }
 
     @Test
@@ -76,10 +96,7 @@ abstract class WatchingTests extends ConsoleTests {
                    {"kind": "removal", "node": "node-9", "doneBytes": 0, "pendingBytes": 9,
                     "stalledBy": "the repair goes first"}],
                  "concerns": [{"kind": "repair_room", "problem": "little room", "remedy": "add a node"}]}"""));
-        page.route("**/api/v1/status", route -> route.fulfill(new Route.FulfillOptions().setBody(status.toString())));
-        page.route("**/api/v1/live*", route -> route.fulfill(new Route.FulfillOptions()
-                .setContentType("text/event-stream").setBody("event: status\ndata: " + status + "\n\n")));
-        open("/");
+        openOverviewWith(status);
 
         assertThat(page.locator(".placement")).containsText("KiB more with 3 copies");
         assertThat(page.locator(".placement").getByLabel("Repair")).hasAttribute("aria-valuenow", "25");

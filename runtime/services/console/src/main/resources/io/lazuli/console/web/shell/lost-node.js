@@ -18,6 +18,9 @@ const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
 const ask = path => api.get(path, { signal: AbortSignal.timeout(PROBE_TIMEOUT_MILLIS) });
 const isAnswer = error => error.status > 0 && (error.code !== '' || !PROXY_FAILURES.includes(error.status));
 
+/** What starts a node. The cloud of `lazuli up` is in development mode, and `init` and `join` make a service of systemd. */
+export const startCommand = ({ mode }) => mode === 'development' ? 'lazuli up' : 'sudo systemctl start lazuli';
+
 /** An element that says so while the node does not answer, and links the same view on the other nodes. */
 export function lostNodeBanner(onLost) {
   const element = h('div', { class: 'lost-node', role: 'alert' });
@@ -33,7 +36,8 @@ export function lostNodeBanner(onLost) {
       tone: 'bad', title: `${own?.id ?? 'The node that serves this page'} does not answer.`,
       actions: others.map(({ id, url }) =>
         button(`Open on ${id}`, { href: `${url.origin}/${choiceQuery()}${fragmentFor(url)}`, small: true })),
-    }, `What you see is from before ${formatTime(lostAtMillis).slice(11)}. The page goes on when the node is back.`));
+    }, `What you see is from before ${formatTime(lostAtMillis).slice(11)}. The page goes on when the node is back.`,
+    own && [' If it is down, run ', h('code', startCommand(latest('status'))), ' on its machine.']));
   }
 
   /** The stream also ends when the session does, or when the node has too many. Only a request tells these apart. */

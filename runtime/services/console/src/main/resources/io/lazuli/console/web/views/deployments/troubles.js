@@ -6,7 +6,7 @@ import { button, h, notice, sentence, timeAgo } from '../../ui/index.js';
 import { deploymentHref } from './parts.js';
 
 export const NO_TROUBLES = { troubles: [], more: 0, unchecked: [] };
-const COMMAND = /'(lazuli [^']+)'|(lazuli node \w+ \S+?)(?=\.?$)/;
+const COMMAND = /'((?:sudo|lazuli) [^']+)'|(lazuli node \w+ \S+?)(?=\.?$)/;
 
 /** Never fails for an answer of the node. The views show failing instances by themselves, so those are left out. */
 export async function readTroubles(query, signal) {

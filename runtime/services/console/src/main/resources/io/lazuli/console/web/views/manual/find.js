@@ -14,6 +14,12 @@ const wordsOf = query => query.toLowerCase().split(/\s+/).filter(Boolean).slice(
 
 /** The sections that have every word of the query, best first, each with an `excerpt` around the first match. */
 export function find(sections, query) {
+  const hits = findWords(sections, query);
+  // The questions say "restore" and "add" where people type "restoring" and "adding".
+  return hits.length > 0 ? hits : findWords(sections, query.replace(/(?<=\w{3})ing\b/gi, ''));
+}
+
+function findWords(sections, query) {
   const words = wordsOf(query);
   const phrase = words.join(' ');
   return words.length === 0 ? [] : sections.flatMap(section => {

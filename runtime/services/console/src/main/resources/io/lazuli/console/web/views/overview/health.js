@@ -46,4 +46,4 @@ function calm({ status, instances }) {
 const line = ({ tone, title, error, advice, link }) => h('li', h('span', { class: `tone-${tone}` }, icon(tone)),
   h('div', h('strong', withCommands(title)), error && h('div', { class: 'mono issue-error' }, error),
     advice && h('div', { class: 'muted' }, withCommands(advice))),
-  link && button(link.label, { href: link.href, small: true }));
+  [link].flat().filter(Boolean).map(one => button(one.label, { href: one.href, small: true })));

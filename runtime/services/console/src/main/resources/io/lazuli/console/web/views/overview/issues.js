@@ -1,6 +1,7 @@
 /** What is wrong with the cloud, the gravest first. */
 import { mayInCloud } from '../../access.js';
 import { href } from '../../links.js';
+import { startCommand } from '../../shell/lost-node.js';
 import { plural, sentence } from '../../ui/format.js';
 import { toneOf } from '../backups/parts.js';
 import { projectOf } from '../deployments/parts.js';
@@ -17,15 +18,26 @@ const PLACEMENT_HEADLINES = { repair_room: 'The room for blobs runs short.', dis
 export const isGone = node => node.state === 'down' || node.state === 'unreachable';
 export const isFailing = instance => FAILING.includes(instance.state);
 
-const manual = (label, page) => ({ label, href: href(['manual', page]) });
+const manual = (label, page, section) => ({ label, href: href(['manual', page], { section }) });
+
+const startOf = status => ({
+  how: `run '${startCommand(status)}' on its machine`,
+  link: status.mode === 'development' ? manual('How to start it', 'start-and-stop')
+    : manual('How to start it', 'several-machines', 'start-and-stop'),
+});
+
+/** The node's advice has only the command that gives a node up. This puts the one that starts it first. */
+const withStart = (advice, { how }) => advice?.replace(/^(start .+ again), or, if its data are lost:/i,
+  `$1: ${how}. Only if its data are lost, replace it:`);
 
 /**
- * Each issue has a `tone`, a `title`, the `advice` what to do, perhaps a `link`, and the `headline` for the cloud if it is
- * the first.
+ * Each issue has a `tone`, a `title`, the `advice` what to do, perhaps a `link` or a list of them, and the `headline` for the
+ * cloud if it is the first.
  * `reasons` say why the cloud does not serve. `work` has the troubles of jobs, queues, updates, workflows and databases.
  * `backups` has the problems of backups, if they could be read.
  */
 export function issuesOf({ status, deployments, instances, reasons, work, backups }) {
+  const start = startOf(status);
   const leaderless = status.groups.filter(group => !group.leader);
   const { broken = [], heardBy = {} } = status.links ?? {};
   const isLink = text => broken.some(link => text.startsWith(link.problem));
@@ -36,7 +48,8 @@ export function issuesOf({ status, deployments, instances, reasons, work, backup
   const blocked = status.problems.filter(text => text.includes('has no leader'));
   const problems = withoutRepeats(status.problems.filter(text => !blocked.includes(text) && !isLink(text))).map(text => ({
     ...split(text), tone: 'warn', headline: gone.length > 0 ? goneHeadline : 'Some data have fewer copies than they should.',
-    link: text.includes(' is gone') && manual('How to replace it', 'replace-a-node'),
+    advice: withStart(split(text).advice, start),
+    link: text.includes(' is gone') && [start.link, manual('How to replace it', 'replace-a-node')],
   }));
   return [
     ...status.problems.filter(isLink).map(text => ({
@@ -49,7 +62,7 @@ export function issuesOf({ status, deployments, instances, reasons, work, backup
     })),
     ...blocked.map(text => ({
       ...split(text), tone: 'bad', headline: 'Some data can be neither read nor written.',
-        link: manual('Data safety', 'data-safety'),
+      advice: `${split(text).advice}. To start a node, ${start.how}`, link: [start.link, manual('Data safety', 'data-safety')],
     })),
     ...leaderless.length > 0 ? [] : reasons.map(text => ({
       tone: 'bad', headline: 'The cloud is not ready.', title: text, link: manual('The doctor', 'doctor'),
@@ -57,11 +70,11 @@ export function issuesOf({ status, deployments, instances, reasons, work, backup
     })),
     ...roleIssues(instances, isFailing, 'bad', 'failing', 'Read its log, then restart it or roll the deployment back'),
     ...problems,
-    ...status.placement ? placementIssues(status.placement) : [],
+    ...status.placement ? placementIssues(status.placement, start) : [],
     ...gone.filter(node => !hasProblem(node)).map(node => ({
       tone: 'warn', headline: goneHeadline, title: `${node.id} ${node.state === 'down' ? 'is down' : 'does not answer'}`,
-      advice: 'Start it again, unless it was shut down on purpose',
-        link: { label: 'Its events', href: href(['events'], { subject: node.id }) },
+      advice: `Start it again, unless it was shut down on purpose: ${start.how}`,
+      link: [start.link, { label: 'Its events', href: href(['events'], { subject: node.id }) }],
     })),
     ...roleIssues(instances, one => one.state === 'Pending'
       && one.lastError, 'warn', 'waiting for a node', 'Add a node, or scale down'),
@@ -93,11 +106,11 @@ const backupIssue = found => ({
 const isLoss = warning => warning.startsWith('all copies of some bytes are ');
 
 /** A repair means that copies are missing, also while it goes well. Other moves are no issue. */
-function placementIssues({ concerns, moves }) {
+function placementIssues({ concerns, moves }, start) {
   const repairs = moves.filter(move => move.kind === 'repair' && !move.stalledBy)
     .map(() => ({ problem: 'blobs are being repaired', remedy: 'stop no storage node until that has ended' }));
   return [...concerns, ...repairs].map(({ kind, problem, consequence, remedy }) => ({
-    tone: 'warn', title: consequence ? `${problem}; ${consequence}` : problem, advice: remedy,
+    tone: 'warn', title: consequence ? `${problem}; ${consequence}` : problem, advice: withStart(remedy, start),
     headline: PLACEMENT_HEADLINES[kind] ?? 'Some data have fewer copies than they should.',
     link: manual('Room and moves', 'room-and-moves'),
   }));
