@@ -95,7 +95,7 @@ final class GetFiles extends OneVolume {
             }
         }
         report(result(volume).put("to", target.toString()), "Fetched " + (path.isEmpty() ? "" : path + " of ") + "snapshot "
-                + number + " of " + volume.fullName() + " to " + target + ".");
+                + number + " of " + volume.fullName() + " to " + target + (target.toString().endsWith(".") ? "" : "."));
     }
 
     private String typeIn(VolumeApi.Summary volume) {
