@@ -147,7 +147,7 @@ class CommandLineTest {
                 .answers("GET /instances?deployment=wc", 200, TWO_READY);
         assertEquals(0, lazuli("scale", "wc", "counter=2", "other=0"));
         assertEquals(List.of("POST /deployments/wc/commands/scale/losses?count=counter%3D2&count=other%3D0&quick=true {}",
-                "POST /deployments/wc/scale {\"counter\":2,\"other\":0}"), admin.requests().subList(0, 2));
+                "GET /deployments/wc", "POST /deployments/wc/scale {\"counter\":2,\"other\":0}"), admin.requests().subList(0, 3));
     }
 
     @Test

@@ -71,8 +71,10 @@ class VolumeKeysTest {
     @Test
     void thatInstancesShareNothingIsToldOnce() {
         deploy("memo", "--volume work.data");
+        run("start memo");
         assertTrue(run("scale memo work=2 --no-wait").text().contains("Instances share nothing"));
         assertFalse(run("scale memo work=3 --no-wait").text().contains("Instances share nothing"));
+        run("stop memo");
         refused("as in --key ROLE.ports.NAME=VALUE", "set memo --key ports.ssh=22");
     }
 

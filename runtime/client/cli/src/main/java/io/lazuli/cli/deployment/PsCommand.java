@@ -8,6 +8,7 @@ import io.lazuli.api.fabric.DeploymentApi.ListInstances;
 import io.lazuli.api.fabric.ScalingApi.Scaling;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.DeploymentLookup;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.image.ImageText;

@@ -10,6 +10,7 @@ import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.fabric.ScalingApi;
 import io.lazuli.api.fabric.ScalingApi.RuleKeys;
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.DeploymentLookup;
 import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;

@@ -13,6 +13,7 @@ import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.fabric.ScalingApi.Scaling;
 import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.DeploymentLookup;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;

@@ -2,8 +2,7 @@ package io.lazuli.cli.exec;
 
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi.Instance;
-import io.lazuli.cli.deployment.DeploymentLookup;
-import io.lazuli.cli.deployment.StartCommand;
+import io.lazuli.cli.admin.DeploymentLookup;
 import io.lazuli.cli.instance.InstanceAddress;
 import io.lazuli.cli.terminal.CliException;
 import java.util.List;
@@ -34,7 +33,8 @@ final class InstanceChoice {
                     + (found.size() > MAX_NAMED ? ", or another of 'lazuli ps " + name + "'" : ""));
         }
         if (found.isEmpty()) {
-            throw new CliException(Boolean.TRUE.equals(deployment.stopped()) ? StartCommand.textOfStopped(deployment)
+            throw new CliException(Boolean.TRUE.equals(deployment.stopped())
+                    ? name + " is stopped. 'lazuli start " + name + "' starts it."
                     : given + " has no instance now; 'lazuli run -i " + name + "/"
                             + (roles.size() == 1 ? roles.getFirst().name() : "ROLE") + " -- COMMAND' needs none");
         }

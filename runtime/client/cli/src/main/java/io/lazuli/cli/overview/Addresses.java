@@ -1,7 +1,7 @@
 package io.lazuli.cli.overview;
 
 import io.lazuli.api.fabric.Deployment;
-import io.lazuli.cli.deployment.DeploymentLookup;
+import io.lazuli.cli.admin.DeploymentLookup;
 import io.lazuli.cli.terminal.CliException;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.lazuli.cli.overview;
 
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.DeploymentLookup;
 import io.lazuli.cli.command.CloudCommand;
-import io.lazuli.cli.deployment.DeploymentLookup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -1,8 +1,8 @@
 package io.lazuli.cli.overview;
 
 import io.lazuli.api.fabric.Deployment;
+import io.lazuli.cli.admin.DeploymentLookup;
 import io.lazuli.cli.command.CloudCommand;
-import io.lazuli.cli.deployment.DeploymentLookup;
 import io.lazuli.cli.deployment.StartCommand;
 import io.lazuli.cli.diagnosis.Words;
 import io.lazuli.cli.terminal.Browser;

@@ -1,12 +1,9 @@
-package io.lazuli.cli.deployment;
+package io.lazuli.cli.admin;
 
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.project.ProjectApi;
-import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
-import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.config.Spelling;
 import java.util.List;
@@ -38,7 +35,7 @@ public final class DeploymentLookup {
     }
 
     /** For what is only worth a note. It is empty after any failure, which the command's next request meets too. */
-    static Optional<Deployment> tryToFind(AdminClient admin, String name) {
+    public static Optional<Deployment> tryToFind(AdminClient admin, String name) {
         try {
             return Optional.of(admin.call(DeploymentApi.SHOW, new OfDeployment(name)));
         } catch (AdminException | CliException absentOrUnknown) {
