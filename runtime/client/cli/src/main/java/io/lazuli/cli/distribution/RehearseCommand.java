@@ -38,7 +38,7 @@ public final class RehearseCommand extends CloudCommand {
             "effect": "updating", "versions": [{"outcome": "succeeded"}]}"""
             .formatted(ProcessHandle.current().pid()).getBytes(StandardCharsets.UTF_8);
     private static final List<String> COMMANDS = List.of("status --help", "status", "status --json", "ps", "logs d", "history d",
-            "queue list", "queue put q text", "queue get q");
+            "apps", "info d", "queue list", "queue put q text", "queue get q");
 
     @Override
     public Integer call() throws IOException {

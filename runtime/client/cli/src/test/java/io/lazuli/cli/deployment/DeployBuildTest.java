@@ -57,6 +57,19 @@ class DeployBuildTest {
     }
 
     @Test
+    void hintsAtOptionsAreLeftOutOnceTheDeploymentExists() throws IOException {
+        write("Procfile", "web: a");
+        write("requirements.txt", "");
+        assertHas("--heroku", deploy("--dry-run"));
+        cloud.answers("GET /deployments/shop/config", 200, "{}");
+
+        Terminal.Output again = deploy("--dry-run");
+
+        assertHas("Found a Procfile", again);
+        assertFalse(again.err().contains("--heroku") || again.err().contains("--build"), again::toString);
+    }
+
+    @Test
     void aFlagGoesBeforeWhatIsRememberedAndThatBeforeTheFolder() throws IOException {
         write("Procfile", "web: a\nseed: b");
         write("requirements.txt", "");
