@@ -29,7 +29,7 @@ public final class RoleFinder {
     private static final Pattern OF_PROGRAM = Pattern.compile("pom\\.xml|build\\.gradle(\\.kts)?|requirements\\.txt|Pipfile"
             + "|pyproject\\.toml|composer\\.json|Gemfile|go\\.mod|Cargo\\.toml|META-INF|.*\\.(py|php|rb|go|java|csproj)");
     private static final Map<String, String> WITHOUT_RECIPE =
-            Map.of("go.mod", "Go", "Gemfile", "Ruby", "composer.json", "PHP", "Cargo.toml", "Rust");
+            Map.of("go.mod", "Go", "Gemfile", "Ruby", "composer.json", "PHP", "index.php", "PHP", "Cargo.toml", "Rust");
 
     private RoleFinder() {}
 
@@ -116,7 +116,8 @@ public final class RoleFinder {
         return new FoundRoles(INDEX, "roles.web { kind = web, site = \".\" }\n", INDEX + ": the web role is a static site");
     }
 
-    private static Optional<String> languageWithoutRecipe(Tree tree) {
+    /** Returns the language and the file that shows it, such as {@code Go (go.mod)}. */
+    public static Optional<String> languageWithoutRecipe(Tree tree) {
         return tree.list("").stream().filter(WITHOUT_RECIPE::containsKey).findFirst()
                 .map(file -> WITHOUT_RECIPE.get(file) + " (" + file + ")");
     }

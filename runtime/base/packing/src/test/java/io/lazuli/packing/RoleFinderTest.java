@@ -68,6 +68,7 @@ class RoleFinderTest {
     @CsvSource(delimiter = '|', textBlock = """
             README=                                                      | no Procfile, no package.json with a start script
             go.mod=;main.go=                                             | there is no recipe for Go (go.mod); add a Dockerfile
+            index.php=                                                   | there is no recipe for PHP (index.php)
             build.gradle=                                                | there is no recipe for Gradle
             app.py=                                                      | add a Procfile with the line 'web: python3 app.py'
             public/index.html=;README=                                   | if public/ is the site

@@ -70,6 +70,15 @@ class DeployBuildTest {
     }
 
     @Test
+    void aProcfileBesideALanguageWithoutARecipeIsToldThatNothingIsBuilt() throws IOException {
+        write("Procfile", "web: bin/app");
+        write("go.mod", "");
+
+        assertHas("There is no recipe for Go (go.mod), so it is deployed as it is", deploy("--dry-run"));
+        assertFalse(deploy("--dry-run --no-build").err().contains("recipe"));
+    }
+
+    @Test
     void aFlagGoesBeforeWhatIsRememberedAndThatBeforeTheFolder() throws IOException {
         write("Procfile", "web: a\nseed: b");
         write("requirements.txt", "");
