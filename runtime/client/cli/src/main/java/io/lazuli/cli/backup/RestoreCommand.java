@@ -83,7 +83,8 @@ public final class RestoreCommand extends RepositoryCommand {
     @Option(names = "--except", paramLabel = "KIND:NAME", split = ",",
             description = "Leaves this out: account:NAME, queue:ACCOUNT/NAME, table:ACCOUNT/NAME, container:ACCOUNT/NAME, "
                     + "hub:ACCOUNT/NAME, database:NAME, archive:NAME, reports:NAME, deployment:NAME, project:NAME, "
-                    + "secret:PROJECT/NAME, archive, identity, access, audit or billing; may be repeated.")
+                    + "secret:PROJECT/NAME, volume:DEPLOYMENT/ROLE/INDEX/NAME, archive, identity, access, audit, billing, "
+                    + "registries, toolchains or network; may be repeated.")
     private List<String> except = List.of();
 
     @Option(names = "--replace", description = "Replaces what exists under the same names. Its present data are lost.")
