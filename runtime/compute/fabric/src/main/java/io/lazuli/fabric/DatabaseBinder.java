@@ -1,6 +1,7 @@
 package io.lazuli.fabric;
 
 import io.lazuli.api.Permission;
+import io.lazuli.api.fabric.Accepted;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
@@ -50,7 +51,7 @@ record DatabaseBinder(FabricActors actors, Optional<DatabaseBindings> bindings) 
             return now.thenApply(own -> {
                 DatabasePins.requireAll(named, own, project, operatesProject && (cause == Cause.DEPLOY || cause == Cause.STAGE));
                 return new Bound(checked.withDatabases(DatabasePins.newest(named, own)), Stream.of(
-                        wanted.stream().map(name -> "the database '" + name + "' did not exist, so it was created empty"),
+                        wanted.stream().map(name -> "the database '" + name + "'" + Accepted.CREATED_DATABASE),
                         DatabasePins.surprises(state, cause, checked).stream(),
                         DatabasePins.hiddenAddresses(checked.roles()).stream()).flatMap(sentences -> sentences).toList());
             });

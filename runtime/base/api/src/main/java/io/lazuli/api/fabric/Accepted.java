@@ -11,6 +11,9 @@ import java.util.List;
  */
 public record Accepted(String effect, int version, @Omittable List<String> warnings) implements Deployed {
 
+    /** How the warning ends that names a database which the change has created. */
+    public static final String CREATED_DATABASE = " did not exist, so it was created empty";
+
     public Accepted {
         warnings = warnings == null || warnings.isEmpty() ? null : List.copyOf(warnings);
     }

@@ -44,7 +44,10 @@ final class SettingWarnings {
     /** Prints what the cloud has warned of when it took a change. */
     static void print(Console console, Deployed answer) {
         if (answer instanceof Accepted accepted && accepted.warnings() != null) {
-            accepted.warnings().forEach(warning -> console.note("lazuli: warning: " + warning));
+            // The first version is expected to begin with an empty database.
+            accepted.warnings().forEach(warning -> console.note(
+                    accepted.version() == 1 && warning.endsWith(Accepted.CREATED_DATABASE)
+                            ? "Created " + warning.replace(Accepted.CREATED_DATABASE, ".") : "lazuli: warning: " + warning));
         }
     }
 

@@ -140,7 +140,8 @@ final class SourceFinder implements AutoCloseable {
     private DeploySource built(SourceFolder folder, DefaultName target, BuildConfig remembered)
             throws IOException, PackingException {
         if (!flags.asksForBuild() && !remembered.build()) {
-            console.note("The folder needs a build. The deployment remembers that until --no-build.");
+            console.note("The folder lacks its libraries or a build, so the cloud builds it. Later deploys do that too, unless"
+                    + " you give --no-build.");
             RoleFinder.composeAdvice(folder.outline()).ifPresent(advice -> console.note("lazuli: warning: " + advice));
         }
         if (flags.declinesHeroku()) {

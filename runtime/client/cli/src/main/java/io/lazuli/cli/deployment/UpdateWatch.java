@@ -165,7 +165,8 @@ public final class UpdateWatch {
     }
 
     private void showTrouble(Instance instance) {
-        console.progress(instance.shortName() + " is " + instance.state() + ": " + instance.lastError());
+        console.progress(instance.shortName() + (instance.version() == null || instance.version() == version ? ""
+                : " of version " + instance.version()) + " is " + instance.state() + ": " + instance.lastError());
         List<Object> failure = List.of(instance.shortName(), instance.restartCount(), instance.lastError());
         if (!linesAreShown && instance.node() != null && !failure.equals(earlierFailure)) {
             earlierFailure = failure;

@@ -31,6 +31,9 @@ final class VolumesText {
                             + (role.instances() > 1 ? " for each of its " + role.instances() + " instances." : ".")));
             anyIsSplit |= split;
         }
+        if (!lines.isEmpty() && before.stream().flatMap(one -> one.roles().stream()).allMatch(role -> role.volumes() == null)) {
+            lines.add("The cloud takes snapshots by itself; 'lazuli volume show " + after.name() + "' lists them.");
+        }
         if (anyIsSplit) {
             lines.add("Instances share nothing: each has its own volume.");
         }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -34,8 +35,11 @@ public final class AppsCommand extends CloudCommand {
     record App(String name, String project, DeploymentState state, int ready, int instances, List<String> urls,
             Integer stagedVersion, UpdateApi.Version lastChange) {}
 
-    /** @param unchecked a sentence for each part that could not be read */
-    record Listing(List<App> apps, List<Reply<Trouble>> troubles, List<String> unchecked) {}
+    /**
+     * @param crashLooping instances that are Ready between crashes, and so in none of the troubles
+     * @param unchecked a sentence for each part that could not be read
+     */
+    record Listing(List<App> apps, List<Reply<Trouble>> troubles, List<Instance> crashLooping, List<String> unchecked) {}
 
     @Override
     public Integer call() {
@@ -44,7 +48,7 @@ public final class AppsCommand extends CloudCommand {
         if (deployments.isEmpty() && admin.mayBeInOtherProject()) {
             options().project().ifPresent(project -> DeploymentLookup.requireProject(adminOfCloud(), project));
         }
-        Listing listing = deployments.isEmpty() ? new Listing(List.of(), List.of(), List.of())
+        Listing listing = deployments.isEmpty() ? new Listing(List.of(), List.of(), List.of(), List.of())
                 : read(new PartialReader(admin), deployments);
         if (json) {
             printJson(listing);
@@ -61,19 +65,23 @@ public final class AppsCommand extends CloudCommand {
     private static Listing read(PartialReader reader, List<Deployment> deployments) {
         Optional<List<Instance>> instances = reader.read(
                 "instances", DeploymentApi.INSTANCES, DeploymentApi.ListInstances.of(null)).map(all -> all.value().instances());
+        long nowMillis = System.currentTimeMillis();
         List<App> apps = new ArrayList<>();
         for (Deployment one : deployments.stream().sorted(Comparator.comparing(Deployment::name)).toList()) {
             Optional<UpdateApi.History> history = one.removing() ? Optional.empty()
                     : reader.read("versions", UpdateApi.HISTORY, new OfDeployment(one.name())).map(Reply::value);
             DeploymentState state = DeploymentState.of(one, history,
-                    instances.map(all -> all.stream().filter(instance -> instance.deployment().equals(one.name())).toList()));
+                    instances.map(all -> all.stream().filter(instance -> instance.deployment().equals(one.name())).toList()),
+                    nowMillis);
             apps.add(new App(one.name(), one.projectOrDefault(), state,
                     one.roles().stream().mapToInt(Deployment.Role::ready).sum(),
                     one.roles().stream().mapToInt(Deployment.Role::instances).sum(), Addresses.all(one),
                     history.map(UpdateApi.History::staged).orElse(null), history.flatMap(VersionText::newest).orElse(null)));
         }
         List<Reply<Trouble>> troubles = reader.readTroubles(null);
-        return new Listing(apps, troubles, reader.unchecked());
+        List<Instance> crashLooping = instances.orElse(List.of()).stream()
+                .filter(instance -> DeploymentState.isCrashLooping(instance, nowMillis)).toList();
+        return new Listing(apps, troubles, crashLooping, reader.unchecked());
     }
 
     private static String table(List<App> apps, boolean withProjects) {
@@ -99,14 +107,20 @@ public final class AppsCommand extends CloudCommand {
     }
 
     private void printRemarks(Listing listing) {
-        List<Trouble> troubles = Reply.values(listing.troubles());
-        if (!troubles.isEmpty()) {
+        record Remark(String problem, String deployment) {}
+
+        long nowMillis = System.currentTimeMillis();
+        List<Remark> remarks = Stream.concat(
+                Reply.values(listing.troubles()).stream().map(one -> new Remark(one.problem(), one.deployment())),
+                listing.crashLooping().stream().map(one -> new Remark(InfoTroubles.stateOf(one, nowMillis), one.deployment())))
+                .toList();
+        if (!remarks.isEmpty()) {
             console().print("");
-            troubles.stream().limit(MAX_TROUBLES_SHOWN)
-                    .forEach(trouble -> console().print("Trouble: " + Words.oneLine(trouble.problem())));
-            console().print((troubles.size() > MAX_TROUBLES_SHOWN ? "There are " + troubles.size() + " in all. " : "")
-                    + (troubles.getFirst().deployment() == null ? "'lazuli status'"
-                            : "'lazuli info " + troubles.getFirst().deployment() + "'") + " tells why.");
+            remarks.stream().limit(MAX_TROUBLES_SHOWN)
+                    .forEach(remark -> console().print("Trouble: " + Words.oneLine(remark.problem())));
+            console().print((remarks.size() > MAX_TROUBLES_SHOWN ? "There are " + remarks.size() + " in all. " : "")
+                    + (remarks.getFirst().deployment() == null ? "'lazuli status'"
+                            : "'lazuli info " + remarks.getFirst().deployment() + "'") + " tells why.");
         }
         listing.unchecked().forEach(part -> console().note("lazuli: warning: " + part));
     }

@@ -24,7 +24,7 @@ record DeploymentInfo(
         List<Reply<Trouble>> troubles, List<String> unchecked) {
 
     /** It asks only the services that the deployment uses. */
-    static DeploymentInfo read(PartialReader reader, Reply<Deployment> shown) {
+    static DeploymentInfo read(PartialReader reader, Reply<Deployment> shown, long nowMillis) {
         Deployment deployment = shown.value();
         String name = deployment.name();
         Optional<Reply<UpdateApi.History>> history = reader.read("versions", UpdateApi.HISTORY, new OfDeployment(name));
@@ -39,8 +39,8 @@ record DeploymentInfo(
         Optional<Reply<JobApi.Jobs>> jobs = deployment.roles().stream().noneMatch(DeploymentInfo::isJob) ? Optional.empty()
                 : reader.read("jobs", JobApi.LIST, new OfDeployment(name));
         List<Reply<Trouble>> troubles = reader.readTroubles(name);
-        return new DeploymentInfo(DeploymentState.of(deployment, history.map(Reply::value), instances.map(Reply::values)),
-                shown, history.orElse(null), instances.orElse(List.of()), staged, volumes, databases,
+        DeploymentState state = DeploymentState.of(deployment, history.map(Reply::value), instances.map(Reply::values), nowMillis);
+        return new DeploymentInfo(state, shown, history.orElse(null), instances.orElse(List.of()), staged, volumes, databases,
                 jobs.map(reply -> reply.elements(JobApi.Jobs::jobs, "jobs")).orElse(List.of()),
                 jobs.map(reply -> reply.elements(JobApi.Jobs::runs, "runs")).orElse(List.of()), troubles, reader.unchecked());
     }

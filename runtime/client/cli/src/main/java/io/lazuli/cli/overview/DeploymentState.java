@@ -29,9 +29,12 @@ enum DeploymentState {
     RUNNING;
 
     private static final Set<String> FAILING_INSTANCE = Set.of("Cycling", "Failed", "Unhealthy", "Unreachable");
+    private static final int MIN_RESTARTS_OF_A_LOOP = 2;
+    private static final long STABLE_AFTER_MILLIS = 60_000;
 
     /** @param instances of its live version */
-    static DeploymentState of(Deployment deployment, Optional<History> history, Optional<List<Instance>> instances) {
+    static DeploymentState of(Deployment deployment, Optional<History> history, Optional<List<Instance>> instances,
+            long nowMillis) {
         if (deployment.removing()) {
             return REMOVING;
         }
@@ -44,7 +47,8 @@ enum DeploymentState {
         if (history.get().update() != null) {
             return history.get().update().stage().equals("paused") ? PAUSED : UPDATING;
         }
-        if (history.get().current() == 0 || instances.get().stream().anyMatch(DeploymentState::isFailing)) {
+        if (history.get().current() == 0
+                || instances.get().stream().anyMatch(one -> isFailing(one) || isCrashLooping(one, nowMillis))) {
             return FAILING;
         }
         if (deployment.roles().stream().anyMatch(role -> role.ready() < role.instances())) {
@@ -60,6 +64,12 @@ enum DeploymentState {
     private static boolean isFailing(Instance instance) {
         return FAILING_INSTANCE.contains(instance.state())
                 || (instance.state().equals("Starting") && instance.restartCount() > 0 && !instance.lastError().isEmpty());
+    }
+
+    /** An instance that crashes some seconds after each start is Ready for most of the time. */
+    static boolean isCrashLooping(Instance instance, long nowMillis) {
+        return instance.state().equals("Ready") && instance.restartCount() >= MIN_RESTARTS_OF_A_LOOP
+                && !instance.lastError().isEmpty() && nowMillis - instance.sinceMillis() < STABLE_AFTER_MILLIS;
     }
 
     @JsonValue

@@ -22,11 +22,12 @@ public final class InfoCommand extends CloudCommand {
     @Override
     public Integer call() {
         AdminClient admin = admin();
-        DeploymentInfo info = DeploymentInfo.read(new PartialReader(admin), DeploymentLookup.require(admin, name));
+        long nowMillis = System.currentTimeMillis();
+        DeploymentInfo info = DeploymentInfo.read(new PartialReader(admin), DeploymentLookup.require(admin, name), nowMillis);
         if (json) {
             printJson(info);
         } else {
-            console().print(InfoText.of(info, System.currentTimeMillis()));
+            console().print(InfoText.of(info, nowMillis));
         }
         return 0;
     }

@@ -59,7 +59,7 @@ final class InfoText {
         addSection("Volumes", volumes(), "volume list " + name);
         addSection("Databases", DeploymentInfo.databaseNames(deployment).stream().map(this::database).toList(), "database list");
         addSection("Jobs", deployment.roles().stream().filter(DeploymentInfo::isJob).map(this::job).toList(), "jobs " + name);
-        addTroubles(InfoTroubles.of(info));
+        addTroubles(InfoTroubles.of(info, nowMillis));
         addSection("Not checked", info.unchecked(), "info " + name + " --json");
         return table.toString();
     }

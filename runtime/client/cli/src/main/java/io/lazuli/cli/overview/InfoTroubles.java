@@ -6,6 +6,7 @@ import io.lazuli.api.monitor.TroubleApi.Kind;
 import io.lazuli.api.monitor.TroubleApi.Trouble;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.diagnosis.Words;
+import io.lazuli.cli.terminal.Age;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -25,7 +26,7 @@ final class InfoTroubles {
 
     private InfoTroubles() {}
 
-    static List<Finding> of(DeploymentInfo info) {
+    static List<Finding> of(DeploymentInfo info, long nowMillis) {
         List<Trouble> listed = Reply.values(info.troubles());
         List<Finding> found = new ArrayList<>();
         listed.forEach(trouble -> found.add(new Finding(trouble.problem(), trouble.cause(), trouble.remedy())));
@@ -37,9 +38,11 @@ final class InfoTroubles {
                         "see 'lazuli volume show " + volume.fullName() + "'")));
         Set<String> toldRoles = rolesOf(listed, Kind.INSTANCES, Kind.BLOCKED);
         Reply.values(info.instances()).stream().filter(instance -> hasError(instance) && toldRoles.add(instance.role()))
-                .forEach(instance -> found.add(ofInstance("", instance, "read 'lazuli logs " + nameOf(instance) + "'")));
+                .forEach(instance -> found.add(new Finding(stateOf(instance, nowMillis), instance.lastError(),
+                        remedy(instance, "read 'lazuli logs " + nameOf(instance) + "'"))));
         Reply.values(info.stagedInstances()).stream().filter(InfoTroubles::hasError).findFirst().ifPresent(instance ->
-                found.add(ofInstance("the staged ", instance, "see 'lazuli ps " + instance.deployment() + " --staged'")));
+                found.add(new Finding("the staged " + stateOf(instance, nowMillis), instance.lastError(),
+                        remedy(instance, "see 'lazuli ps " + instance.deployment() + " --staged'"))));
         Set<String> toldJobs = rolesOf(listed, Kind.JOB);
         Reply.values(info.jobs()).stream().filter(job -> !toldJobs.contains(job.role()))
                 .flatMap(job -> lastRun(info, job.role()).stream()).filter(run -> run.state().equals("Failed"))
@@ -65,10 +68,15 @@ final class InfoTroubles {
         return !instance.lastError().isEmpty() || instance.state().equals("Unreachable");
     }
 
-    private static Finding ofInstance(String prefix, Instance instance, String remedy) {
-        return new Finding(prefix + nameOf(instance) + " is " + instance.state()
-                + (instance.restartCount() == 0 ? "" : " after " + Words.count(instance.restartCount(), "restart")),
-                instance.lastError(), instance.state().equals("Unreachable") ? "see its node in 'lazuli status'" : remedy);
+    static String stateOf(Instance instance, long nowMillis) {
+        String restarts = instance.restartCount() == 0 ? "" : " after " + Words.count(instance.restartCount(), "restart");
+        return nameOf(instance) + (DeploymentState.isCrashLooping(instance, nowMillis)
+                ? " keeps crashing: it has been Ready for only " + Age.of(nowMillis - instance.sinceMillis())
+                : " is " + instance.state()) + restarts;
+    }
+
+    private static String remedy(Instance instance, String ofCrash) {
+        return instance.state().equals("Unreachable") ? "see its node in 'lazuli status'" : ofCrash;
     }
 
     private static Finding ofRun(Run run) {

@@ -37,6 +37,7 @@ public final class NewCommand extends CloudCommand {
         console().print("Wrote a project with a role of kind " + kind + ". Run it:\n");
         console().print("  cd " + ShellQuoting.quoteIfNeeded(project.toString()));
         console().print("  lazuli dev\n\nThen, in another terminal:\n\n" + trial.indent(2).stripTrailing());
+        console().print("\nsrc/main/resources/META-INF/lazuli/service.conf has its roles, queues and settings.");
         return 0;
     }
 

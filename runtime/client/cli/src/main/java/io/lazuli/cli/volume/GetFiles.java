@@ -65,6 +65,9 @@ final class GetFiles extends OneVolume {
                 .pages(VolumeApi.BROWSE, marker -> browse(volume, number, path, marker, null), VolumeApi.Listing::nextMarker)
                 .stream().flatMap(page -> page.elements(VolumeApi.Listing::entries, "entries").stream()).toList();
         report(result(volume).putPOJO("entries", entries), VolumeText.files(Reply.values(entries)));
+        if (!json && entries.size() == 1 && entries.getFirst().value().type().equals("file")) {
+            console().note("'--to -' prints a file, and '--to .' saves it.");
+        }
     }
 
     private void print(VolumeApi.Summary volume) throws IOException {

@@ -46,7 +46,7 @@ record OrderWatch(OneVolume command, VolumeApi.Summary volume, String requestId)
                         + (seen.node() == null ? " has left its node; try again" : " is " + VolumeText.state(seen) + problem
                                 + "; 'lazuli volume failover " + seen.fullName() + "' goes on from its newest snapshot")));
             }
-            command.console().progress("Waiting for " + seen.node() + problem);
+            command.console().progress(seen.node() + " works on it" + problem);
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pause));
             now = Patience.patiently(() -> command.show(volume).value());
         }

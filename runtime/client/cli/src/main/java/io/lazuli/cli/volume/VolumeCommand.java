@@ -40,7 +40,9 @@ public final class VolumeCommand {
         }
     }
 
-    @Command(name = "show", description = "Shows a volume with its snapshots.")
+    @Command(name = "show", description = {"Shows a volume with its snapshots.",
+        "A volume that changes gets one every minute. Older ones are thinned out, so their numbers have gaps.",
+        "VERSION is that of the deployment."})
     static final class Show extends OneVolume {
 
         @Override

@@ -11,20 +11,20 @@ import org.junit.jupiter.api.Test;
 class VolumesTextTest {
 
     private static final List<DeclaredVolume> DATA = List.of(new DeclaredVolume("data", "data", 1L << 30));
-    private static final List<String> OF_TWO = List.of(
-            "Volume 'data' of web keeps data/, up to 1.0 GiB for each of its 2 instances.",
-            "Instances share nothing: each has its own volume.");
+    private static final String OF_TWO = "Volume 'data' of web keeps data/, up to 1.0 GiB for each of its 2 instances.";
+    private static final String SNAPSHOTS = "The cloud takes snapshots by itself; 'lazuli volume show shop' lists them.";
+    private static final String NOT_SHARED = "Instances share nothing: each has its own volume.";
 
     @Test
     void theFirstTimeThatSeveralInstancesHaveAVolumeIsNews() {
-        assertEquals(OF_TWO, VolumesText.news(Optional.empty(), shop(2, DATA)));
-        assertEquals(OF_TWO, VolumesText.news(Optional.of(shop(2, null)), shop(2, DATA)));
-        assertEquals(OF_TWO, VolumesText.news(Optional.of(shop(1, DATA)), shop(2, DATA)));
+        assertEquals(List.of(OF_TWO, SNAPSHOTS, NOT_SHARED), VolumesText.news(Optional.empty(), shop(2, DATA)));
+        assertEquals(List.of(OF_TWO, SNAPSHOTS, NOT_SHARED), VolumesText.news(Optional.of(shop(2, null)), shop(2, DATA)));
+        assertEquals(List.of(OF_TWO, NOT_SHARED), VolumesText.news(Optional.of(shop(1, DATA)), shop(2, DATA)));
     }
 
     @Test
     void aNewVolumeOfOneInstanceIsNamedWithoutTheNote() {
-        assertEquals(List.of("Volume 'data' of web keeps data/, up to 1.0 GiB."),
+        assertEquals(List.of("Volume 'data' of web keeps data/, up to 1.0 GiB.", SNAPSHOTS),
                 VolumesText.news(Optional.of(shop(1, null)), shop(1, DATA)));
     }
 

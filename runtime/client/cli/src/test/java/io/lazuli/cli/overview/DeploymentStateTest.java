@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DeploymentStateTest {
 
     private static final Optional<History> LIVE = history(1, null);
+    private static final long HOUR_MILLIS = 3_600_000;
 
     @ParameterizedTest
     @CsvSource(textBlock = """
@@ -31,25 +32,37 @@ class DeploymentStateTest {
     void theInstancesDecideWhileNoUpdateRuns(String phase, int restarts, String error, DeploymentState expected) {
         Instance instance = new Instance(1, "shop", "web", 0, null, null, phase, restarts, 0, error, null, null, null);
 
-        assertEquals(expected, DeploymentState.of(shop(1, phase.equals("Ready") ? 1 : 0), LIVE, Optional.of(List.of(instance))));
+        assertEquals(expected,
+                DeploymentState.of(shop(1, phase.equals("Ready") ? 1 : 0), LIVE, Optional.of(List.of(instance)), HOUR_MILLIS));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 10, RUNNING", "2, 10, FAILING", "2, 60, RUNNING"})
+    void anInstanceThatKeepsCrashingFailsUntilItHasRunForAMinute(int restarts, int readySeconds, DeploymentState expected) {
+        Instance instance = new Instance(1, "shop", "web", 0, null, null, "Ready", restarts, 0, "exit 1", null, null, null);
+
+        assertEquals(expected, DeploymentState.of(shop(1, 1), LIVE, Optional.of(List.of(instance)), readySeconds * 1_000L));
     }
 
     @Test
     void withoutInstancesItIsIdleOnlyIfAVersionHasComeUp() {
-        assertEquals(DeploymentState.IDLE, DeploymentState.of(shop(0, 0), LIVE, Optional.of(List.of())));
-        assertEquals(DeploymentState.FAILING, DeploymentState.of(shop(0, 0), history(0, null), Optional.of(List.of())));
+        assertEquals(DeploymentState.IDLE, DeploymentState.of(shop(0, 0), LIVE, Optional.of(List.of()), HOUR_MILLIS));
+        assertEquals(DeploymentState.FAILING,
+                DeploymentState.of(shop(0, 0), history(0, null), Optional.of(List.of()), HOUR_MILLIS));
     }
 
     @Test
     void anUpdateGoesBeforeTheInstances() {
-        assertEquals(DeploymentState.UPDATING, DeploymentState.of(shop(1, 1), history(1, "rolling"), Optional.of(List.of())));
-        assertEquals(DeploymentState.PAUSED, DeploymentState.of(shop(1, 1), history(1, "paused"), Optional.of(List.of())));
+        assertEquals(DeploymentState.UPDATING,
+                DeploymentState.of(shop(1, 1), history(1, "rolling"), Optional.of(List.of()), HOUR_MILLIS));
+        assertEquals(DeploymentState.PAUSED,
+                DeploymentState.of(shop(1, 1), history(1, "paused"), Optional.of(List.of()), HOUR_MILLIS));
     }
 
     @Test
     void whatCannotBeReadIsNotGuessed() {
-        assertEquals(DeploymentState.UNKNOWN, DeploymentState.of(shop(1, 1), LIVE, Optional.empty()));
-        assertEquals(DeploymentState.UNKNOWN, DeploymentState.of(shop(1, 1), Optional.empty(), Optional.of(List.of())));
+        assertEquals(DeploymentState.UNKNOWN, DeploymentState.of(shop(1, 1), LIVE, Optional.empty(), HOUR_MILLIS));
+        assertEquals(DeploymentState.UNKNOWN, DeploymentState.of(shop(1, 1), Optional.empty(), Optional.of(List.of()), HOUR_MILLIS));
     }
 
     private static Optional<History> history(int current, String stage) {

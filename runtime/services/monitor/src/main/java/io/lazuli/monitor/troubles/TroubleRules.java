@@ -134,7 +134,8 @@ final class TroubleRules {
                     failing.size(), null,
                     count(failing.size(), "instance") + " of " + role + (failing.size() == 1 ? " fails" : " fail"),
                     first.lastError(), "the role does less of its work, or none",
-                    "read 'lazuli logs " + first.key() + "', then deploy a mended version or roll back"));
+                    "read 'lazuli logs " + first.key() + "'. Give a missing setting with 'lazuli set " + first.key().deployment()
+                            + " KEY=VALUE', or else deploy a mended version or roll back"));
         });
         return troubles;
     }
