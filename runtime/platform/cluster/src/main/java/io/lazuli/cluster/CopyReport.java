@@ -87,6 +87,10 @@ public final class CopyReport {
             return Optional.of("group " + group.group() + " has no leader that the nodes know of: requests for its data wait "
                     + "until one is elected. " + REPAIR_LINK + ", and start any node that is down");
         }
+        if (group.leader().isEmpty() && allNodesRun()) {
+            return Optional.of("group " + group.group() + " has no leader yet, as is usual for some seconds after a node has "
+                    + "joined or started. All nodes run; if it stays so, run 'lazuli doctor'");
+        }
         if (group.leader().isEmpty()) {
             return Optional.of("group " + group.group() + " has no leader, so its data can be neither read nor written. "
                     + "Start the nodes that are down; most of its copies have to be there");
@@ -104,6 +108,13 @@ public final class CopyReport {
                 .collect(Collectors.toCollection(TreeSet::new));
         return Optional.of("group " + group.group() + " has " + alive + " of " + wanted + " copies: " + meaning + ". "
                 + (gone.isEmpty() ? remedyWhileAllRun(group) : remedyForGone.apply(gone)));
+    }
+
+    /** Without a leader of any group, a node may not know of all others. */
+    private boolean allNodesRun() {
+        return groups.stream().anyMatch(group -> group.leader().isPresent())
+                && nodes.values().stream().allMatch(node -> node.state().equals("up"))
+                && groups.stream().flatMap(group -> group.replicas().stream()).map(this::name).noneMatch(this::isAbsent);
     }
 
     private String remedyWhileAllRun(GroupStatus group) {

@@ -36,6 +36,19 @@ class CopyReportTest {
     }
 
     @Test
+    void aNewGroupWithoutALeaderIsNotBlamedOnNodesThatAreDown() {
+        GroupStatus electing = new GroupStatus(1, Optional.empty(), 1, 1, group(1, 1, 2).replicas());
+        List<GroupStatus> groups = List.of(group(0, 1, 2), electing);
+
+        assertEquals("group 1 has no leader yet, as is usual for some seconds after a node has joined or started. "
+                        + "All nodes run; if it stays so, run 'lazuli doctor'",
+                new CopyReport(List.of(up(1), up(2)), groups, Set.of()).problem(electing).orElseThrow());
+        assertEquals("group 1 has no leader, so its data can be neither read nor written. "
+                        + "Start the nodes that are down; most of its copies have to be there",
+                new CopyReport(List.of(up(1), down(2)), groups, Set.of()).problem(electing).orElseThrow());
+    }
+
+    @Test
     void aGroupOfFiveBearsAnotherFailure() {
         assertEquals(
                 "group 0 has 4 of 5 copies: writes of group 0 go on after 1 more failure. "

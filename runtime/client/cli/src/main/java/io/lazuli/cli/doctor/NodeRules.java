@@ -103,7 +103,8 @@ final class NodeRules {
             diagnosis.add(WARNING, Check.NODES, id, id + " is " + state + clusterPort(node, facts),
                     WaitRules.serves(facts) ? "the other nodes do its work, and a further failure may stop the cloud"
                             : MAY_BE_NEEDED,
-                    "start it; if it does not start, run 'lazuli doctor' on its machine; if it runs, check the network");
+                    "start it with 'sudo systemctl start lazuli' on its machine, or with 'lazuli up' if that made it; "
+                            + "if it does not start, run 'lazuli doctor' there; if it runs, check the network");
         }
     }
 

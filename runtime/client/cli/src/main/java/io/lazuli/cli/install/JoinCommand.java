@@ -57,6 +57,8 @@ public final class JoinCommand extends NewNodeCommand {
                     + (state.phase() == SetupState.Phase.COMPLETE ? " had already joined" : " has joined") + " the cloud "
                     + status.cloud() + ", with the duties " + String.join(", ", node.duties()) + ".\n" + advice() + "\n"
                     + (node.has(NodeSpec.EDGE) ? "Let the cloud's DNS names lead to this machine too.\n" : "")
+                    + (node.has(NodeSpec.COMPUTE) ? "Running instances spread to it after five minutes, or at once with '"
+                            + layout.command("rebalance") + "'.\n" : "")
                     + (storageNodes < COPIES ? "The cloud survives the loss of a machine only with three storage nodes. '"
                             + layout.command("node invite") + "' admits the next."
                             : "'" + layout.command("status") + "' shows when the data have all their copies."));

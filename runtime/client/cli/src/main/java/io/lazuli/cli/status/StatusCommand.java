@@ -41,6 +41,7 @@ import picocli.CommandLine.Option;
 public final class StatusCommand extends CloudCommand {
 
     private static final int MAX_TROUBLES_SHOWN = 10;
+    private static final int MIN_COPIES_TO_SURVIVE = 3;
     private static final int MAX_RULES_SHOWN = 20;
     private static final Duration TROUBLES_TIMEOUT = Duration.ofSeconds(5);
 
@@ -252,6 +253,10 @@ public final class StatusCommand extends CloudCommand {
         if (status.groups().isEmpty()) {
             return;
         }
+        if ("production".equals(status.mode()) && status.problems().isEmpty()
+                && status.groups().stream().anyMatch(group -> group.replicas().size() < MIN_COPIES_TO_SURVIVE)) {
+            console().print("With fewer than three storage nodes, the cloud stops when one of them fails.");
+        }
         Table groups = new Table("GROUP", "LEADER", "TERM", "APPLIED", "REPLICAS (entries behind)");
         for (StatusApi.Group group : status.groups()) {
             List<String> replicas = new ArrayList<>();
@@ -274,8 +279,8 @@ public final class StatusCommand extends CloudCommand {
     /** The store names only the replicas of members. */
     private static String nameOf(StatusApi.Replica replica, StatusApi.Status status) {
         return !replica.node().isEmpty() ? replica.node() : status.nodes().stream()
-                .filter(node -> replica.address().equals(node.endpoints().get("raft")) && status.linksOrNone().hears(node.id()))
-                .map(StatusApi.Node::id).findFirst().orElse("");
+                .filter(node -> replica.address().equals(node.endpoints().get("raft")))
+                .map(StatusApi.Node::id).findFirst().orElse(replica.address());
     }
 
     /** A path does not tell the node, because all machines may have the same. */
