@@ -34,7 +34,8 @@ import picocli.CommandLine.Parameters;
     "That is a folder, a zip or tar.gz of one, a WAR, an executable jar, or a package with META-INF/lazuli/service.conf.",
     "It may also be a container image, an archive of one, or a compose file.",
     "With --build, or if a folder lacks its libraries or a build, the cloud builds it first.",
-    "To change only settings or keys, use 'lazuli set', which builds nothing."})
+    "To change only settings or keys, use 'lazuli set', which builds nothing.",
+    "'lazuli help jobs' shows how to add a nightly job."})
 public final class DeployCommand extends UpdateCommand {
 
     private static final Duration CREATION_TIMEOUT = Duration.ofMinutes(1);

@@ -38,7 +38,8 @@ public final class HelpText {
         help.lines.add("Lazuli is a cloud that you run on your own machines.");
         help.section("Begin with", FIRST_COMMANDS.stream().map(name -> CommandCatalog.find(name).orElseThrow())
                 .map(entry -> new Row(entry.examples().getFirst(), entry.summary())).toList());
-        help.lines.addAll(List.of("", "A cloud of several machines begins with 'lazuli init'.",
+        help.lines.addAll(List.of("", "'lazuli new' writes a Java project that takes messages from a queue.",
+                "A cloud of several machines begins with 'lazuli init'.",
                 "'lazuli --help' lists all commands, and 'lazuli help COMMAND' explains one."));
         return help.withManual("README.md");
     }

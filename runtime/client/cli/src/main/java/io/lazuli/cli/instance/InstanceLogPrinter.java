@@ -25,6 +25,7 @@ public final class InstanceLogPrinter {
     private final Console console;
     private final String deployment;
     private final Map<String, Long> offsets = new HashMap<>();
+    private boolean hasPrinted;
 
     public InstanceLogPrinter(AdminClient admin, Console console, String deployment) {
         this.admin = admin;
@@ -41,6 +42,10 @@ public final class InstanceLogPrinter {
     /** Whether the cloud knows where the log of this instance is, which need not run any more. */
     boolean hasLog(String instance) {
         return Lookup.found(() -> page(instance, -1)).isPresent();
+    }
+
+    boolean hasPrinted() {
+        return hasPrinted;
     }
 
     void skipWritten(String instance) {
@@ -107,6 +112,7 @@ public final class InstanceLogPrinter {
     private void print(List<String> lines, String prefix) {
         String text = String.join("", lines);
         if (!text.isEmpty()) {
+            hasPrinted = true;
             console.printRaw(
                     prefix.isEmpty() ? text : text.lines().map(line -> prefix + line + "\n").collect(Collectors.joining()));
         }

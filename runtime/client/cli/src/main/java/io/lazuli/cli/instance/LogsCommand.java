@@ -65,6 +65,11 @@ public final class LogsCommand extends CloudCommand {
                 console().note("lazuli: " + e.getMessage());
             }
             if (!follow) {
+                if (!requests && address.role() == null && !logs.hasPrinted()) {
+                    deployment.roles().stream().filter(role -> role.kind().equals("job")).findFirst()
+                            .ifPresent(job -> console().note("The instances have no such lines. Jobs have their own logs:"
+                                    + " 'lazuli jobs logs " + deployment.name() + "/" + job.name() + "'."));
+                }
                 return 0;
             }
             LockSupport.parkNanos(FOLLOW_INTERVAL_NANOS);

@@ -13,7 +13,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows and stops runs. Without a subcommand it lists them. */
-@Command(name = "jobs", description = "Lists jobs and their last runs, prints a run's log, stops a run.",
+@Command(name = "jobs", description = {"Lists jobs and their last runs, prints a run's log, stops a run.",
+    "A job is a role in service.conf, such as",
+    "roles.cleanup { kind = job, command = [npm, run, cleanup], schedule = \"30 2 * * *\" }"},
         subcommands = {JobsCommand.ListJobs.class, JobsCommand.Logs.class, JobsCommand.Stop.class})
 public final class JobsCommand extends CloudCommand {
 

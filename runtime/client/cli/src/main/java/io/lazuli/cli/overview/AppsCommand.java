@@ -36,10 +36,10 @@ public final class AppsCommand extends CloudCommand {
             Integer stagedVersion, UpdateApi.Version lastChange) {}
 
     /**
-     * @param crashLooping instances that are Ready between crashes, and so in none of the troubles
+     * @param justCrashed instances that are Ready again after a recent crash, and so in none of the troubles
      * @param unchecked a sentence for each part that could not be read
      */
-    record Listing(List<App> apps, List<Reply<Trouble>> troubles, List<Instance> crashLooping, List<String> unchecked) {}
+    record Listing(List<App> apps, List<Reply<Trouble>> troubles, List<Instance> justCrashed, List<String> unchecked) {}
 
     @Override
     public Integer call() {
@@ -79,9 +79,9 @@ public final class AppsCommand extends CloudCommand {
                     history.map(UpdateApi.History::staged).orElse(null), history.flatMap(VersionText::newest).orElse(null)));
         }
         List<Reply<Trouble>> troubles = reader.readTroubles(null);
-        List<Instance> crashLooping = instances.orElse(List.of()).stream()
-                .filter(instance -> DeploymentState.isCrashLooping(instance, nowMillis)).toList();
-        return new Listing(apps, troubles, crashLooping, reader.unchecked());
+        List<Instance> justCrashed = instances.orElse(List.of()).stream()
+                .filter(instance -> DeploymentState.hasJustCrashed(instance, nowMillis)).toList();
+        return new Listing(apps, troubles, justCrashed, reader.unchecked());
     }
 
     private static String table(List<App> apps, boolean withProjects) {
@@ -112,7 +112,7 @@ public final class AppsCommand extends CloudCommand {
         long nowMillis = System.currentTimeMillis();
         List<Remark> remarks = Stream.concat(
                 Reply.values(listing.troubles()).stream().map(one -> new Remark(one.problem(), one.deployment())),
-                listing.crashLooping().stream().map(one -> new Remark(InfoTroubles.stateOf(one, nowMillis), one.deployment())))
+                listing.justCrashed().stream().map(one -> new Remark(InfoTroubles.stateOf(one, nowMillis), one.deployment())))
                 .toList();
         if (!remarks.isEmpty()) {
             console().print("");

@@ -68,7 +68,12 @@ enum DeploymentState {
 
     /** An instance that crashes some seconds after each start is Ready for most of the time. */
     static boolean isCrashLooping(Instance instance, long nowMillis) {
-        return instance.state().equals("Ready") && instance.restartCount() >= MIN_RESTARTS_OF_A_LOOP
+        return hasJustCrashed(instance, nowMillis) && instance.restartCount() >= MIN_RESTARTS_OF_A_LOOP;
+    }
+
+    /** It is Ready again, but has not run long enough to show that it stays so. */
+    static boolean hasJustCrashed(Instance instance, long nowMillis) {
+        return instance.state().equals("Ready") && instance.restartCount() > 0
                 && !instance.lastError().isEmpty() && nowMillis - instance.sinceMillis() < STABLE_AFTER_MILLIS;
     }
 

@@ -69,10 +69,13 @@ final class InfoTroubles {
     }
 
     static String stateOf(Instance instance, long nowMillis) {
-        String restarts = instance.restartCount() == 0 ? "" : " after " + Words.count(instance.restartCount(), "restart");
-        return nameOf(instance) + (DeploymentState.isCrashLooping(instance, nowMillis)
-                ? " keeps crashing: it has been Ready for only " + Age.of(nowMillis - instance.sinceMillis())
-                : " is " + instance.state()) + restarts;
+        String restarts = Words.count(instance.restartCount(), "restart");
+        if (DeploymentState.hasJustCrashed(instance, nowMillis)) {
+            return nameOf(instance)
+                    + (DeploymentState.isCrashLooping(instance, nowMillis) ? " keeps crashing: " : " has crashed: ")
+                    + restarts + ", the last " + Age.of(nowMillis - instance.sinceMillis()) + " ago";
+        }
+        return nameOf(instance) + " is " + instance.state() + (instance.restartCount() == 0 ? "" : " after " + restarts);
     }
 
     private static String remedy(Instance instance, String ofCrash) {

@@ -65,7 +65,7 @@ final class PoisonCommands {
             if (json) {
                 printJson(new Shown(found.poisoned(), messages));
             } else if (found.poisoned() == 0) {
-                console().note("The queue has no poison messages.");
+                console().note("The queue has no poison messages. One that fails comes here only after its last attempt.");
             } else {
                 Table table = new Table("GIVEN UP", "TEXT", "LAST ERROR");
                 Reply.values(messages).forEach(message -> table.row(

@@ -1,5 +1,6 @@
 package io.lazuli.host.queue;
 
+import io.lazuli.host.code.Errors;
 import io.lazuli.role.QueueRole;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.RoleMessage;
@@ -21,7 +22,7 @@ final class Delivery {
     /** What the deliveries of one receiver share. */
     record Setup(
             QueueRole role, QueueOptions options, RoleContext context, MessageSource queue, Supervision supervision,
-            LongSupplier nanos) {
+            LongSupplier nanos, LoggedFailures loggedFailures) {
 
         Duration visibility() {
             return Duration.ofSeconds(options.visibilityTimeoutMillis() / 1_000);
@@ -140,7 +141,9 @@ final class Delivery {
         if (blameless) {
             log(Level.INFO, "is given back unfinished", failure);
         } else {
-            log(Level.WARNING, "failed in attempt " + message.attempt() + " of " + message.maxAttempts(), failure);
+            boolean isNew = setup.loggedFailures().isNew(held.id(), failure);
+            log(Level.WARNING, "failed in attempt " + message.attempt() + " of " + message.maxAttempts()
+                    + (isNew ? "" : ", as before: " + Errors.describe(failure)), isNew ? failure : null);
         }
         return Attempts.failed(setup.options(), message, failure, blameless);
     }

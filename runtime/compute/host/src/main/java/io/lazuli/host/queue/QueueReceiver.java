@@ -58,7 +58,7 @@ public final class QueueReceiver {
     public QueueReceiver(QueueRole role, QueueOptions options, RoleContext context, QueueClient client, Supervision supervision) {
         this(new Delivery.Setup(role, options, context,
                 new HttpRoleQueue(options.name(), client, context.stopped().toCompletableFuture()), supervision,
-                System::nanoTime), MAX_DELETE_WAIT);
+                System::nanoTime, new LoggedFailures()), MAX_DELETE_WAIT);
     }
 
     QueueReceiver(Delivery.Setup setup, Duration maxDeleteWait) {

@@ -48,7 +48,7 @@ class QueueReceiverTest {
     private final Delivery.Setup setup = new Delivery.Setup((message, context) -> {
         begun.release();
         handler.onMessage(message, context);
-    }, OPTIONS, context(), queue(), supervision(), nanos::get);
+    }, OPTIONS, context(), queue(), supervision(), nanos::get, new LoggedFailures());
     private final QueueReceiver receiver = new QueueReceiver(setup, Duration.ofMinutes(5));
     private Thread thread;
 
