@@ -89,6 +89,7 @@ class VolumeCommandsTest {
         assertTrue(Files.exists(Path.of(URI.create(copy.toUri() + umlauts))));
         assertRefused("--force", "get", "files", "sub/large", "--to", copy.resolve("sub").toString());
         assertRefused("has no 'none'", "get", "files", "none", "--to", "-");
+        assertRefused("paths begin inside data/, so try 'sub/large'", "get", "files", "data/sub/large", "--to", "-");
         Await.until("reads are audited", () -> cloud.command("audit", "--json").text().contains("/sub/large"));
 
         assertRefused("size", "put", "files", large.toString(), "second");

@@ -3,6 +3,7 @@ package io.lazuli.cli.volume;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.volume.VolumeApi;
+import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.packing.TarExtractor;
@@ -19,7 +20,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "get", description = "Fetches a file or a directory from a snapshot. Without --to it lists the directory.")
 final class GetFiles extends OneVolume {
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "PATH", description = "Within the volume. The default is all of it.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "PATH",
+            description = "Within the volume: notes.txt, and not data/notes.txt. The default is all of it.")
     private String path = "";
 
     @Option(names = "--snapshot", paramLabel = "N", description = "The default is the newest.")
@@ -55,6 +57,10 @@ final class GetFiles extends OneVolume {
             } else {
                 save(volume);
             }
+        } catch (AdminException e) {
+            String mount = volume.path() + "/";
+            throw !e.code().equals("PathNotFound") || !path.startsWith(mount) ? e : e.withMessage(
+                    e.getMessage() + "; paths begin inside " + mount + ", so try '" + path.substring(mount.length()) + "'");
         } catch (IOException e) {
             throw new CliException("not all was fetched: " + reason(e));
         }

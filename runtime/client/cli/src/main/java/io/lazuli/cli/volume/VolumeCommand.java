@@ -42,7 +42,7 @@ public final class VolumeCommand {
 
     @Command(name = "show", description = {"Shows a volume with its snapshots.",
         "A volume that changes gets one every minute. Older ones are thinned out, so their numbers have gaps.",
-        "VERSION is that of the deployment."})
+        "VERSION is that of the deployment. 'lazuli volume get' reads a snapshot, and 'lazuli volume restore' returns to one."})
     static final class Show extends OneVolume {
 
         @Override
