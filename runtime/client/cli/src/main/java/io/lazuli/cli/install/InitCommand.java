@@ -107,6 +107,7 @@ public final class InitCommand extends NewNodeCommand {
                 4. Set the password of the user '%s' with this link, which works once. Then sign in at %s/
                      %s
 
+                The line below admits one machine. From a tar.gz, write bin/lazuli there.
                 Run this on the next machine within an hour. Keep it secret, because it is worth the whole cloud:
                   %slazuli join %s""".formatted(domain, node.name(), node.host(), advice(), masterKey,
                 String.join(" ", cloud.dnsNames()), cloud.hostsLine(address), sudo, ShellQuoting.quoteIfNeeded(browserCa), owner,

@@ -29,6 +29,7 @@ public final class InviteCommand extends ServiceCall {
         print(adminOfCloud().ask(AuthorityApi.INVITE, new InviteNode(new InvitationTerms(duties, faultDomain))), json, made -> {
             console().note("Run this on the new machine before " + time(made.invitation().expiresAtMillis())
                     + ". Keep it secret; 'lazuli node invitations --revoke " + made.invitation().id() + "' ends it.");
+            console().note("It admits one machine. From a tar.gz, write bin/lazuli there.");
             return "sudo lazuli join " + made.token();
         });
     }
