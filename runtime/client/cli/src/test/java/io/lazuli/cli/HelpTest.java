@@ -152,8 +152,8 @@ class HelpTest {
             apps list                   | lazuli apps
             env shop                    | lazuli config NAME
             unset shop A                | lazuli set NAME --unset KEY
-            domains                     | lazuli set NAME web.route=HOST
-            domains:add shop a.org      | lazuli set NAME web.route=HOST
+            domains                     | lazuli set NAME web.routes=HOST,...
+            domains:add shop a.org      | lazuli set NAME web.routes=HOST,...
             rebuild shop                | lazuli deploy FOLDER --build
             config:set A=1 -a shop      | lazuli set NAME KEY=VALUE
             config set A=1              | lazuli set NAME KEY=VALUE
@@ -165,12 +165,30 @@ class HelpTest {
             secret delete a             | lazuli secret rm
             workflow hub rm a           | lazuli workflow hub delete
             node list                   | lazuli status
+            machine list                | lazuli status
+            machine remove a            | lazuli help node
+            maintenance:off shop        | lazuli maintenance NAME off
+            secrets unset a             | lazuli secret rm NAME
+            token delete a              | lazuli token revoke
             """)
     void theCommandOfAnotherToolNamesOursAndDoesNothing(String typed, String ours) throws IOException {
         assertEquals(new Run(2, "", "lazuli: there is no such command; use '" + ours + "'\n"), lazuli(typed));
         try (Stream<Path> written = Files.list(home)) {
             assertEquals(List.of(), written.toList());
         }
+    }
+
+    @Test
+    void aWordThatMayMeanAPartDoesNotLeadToDeletingTheWhole() {
+        for (String typed : List.of("database unset shop work_mem", "project unset shop", "user revoke ada")) {
+            assertTrue(lazuli(typed).err().startsWith("lazuli: unknown command or argument "), typed);
+        }
+    }
+
+    @Test
+    void helpRunsNoCommandAndTellsItsErrorsAsJson() {
+        assertEquals(lazuli("exec --help"), lazuli("help -- exec shop -- ls"));
+        assertEquals(lazuli("nope --json"), lazuli("help nope --json"));
     }
 
     @Test

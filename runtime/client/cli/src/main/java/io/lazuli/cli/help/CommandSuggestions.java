@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
@@ -15,7 +16,7 @@ public final class CommandSuggestions {
     /** The foreign commands, with commas, and Lazuli's. A colon also stands for a space, and a star for every subcommand. */
     public static final Map<String, String> COMMANDS = Map.ofEntries(
             Map.entry("list, ls, app, apps:list, apps:ls, deployments, services, get", "lazuli apps"),
-            Map.entry("apps:info, apps:report, ps:report, show, describe, inspect, url, urls", "lazuli info NAME"),
+            Map.entry("apps:info, apps:report, ps:report, show, describe, inspect, url, urls, domains:list", "lazuli info NAME"),
             Map.entry("apps:open, browse", "lazuli open NAME"),
             Map.entry("create, apps:create, launch, push, apply, publish, update, redeploy, compose:*", "lazuli deploy FOLDER"),
             Map.entry("rebuild, ps:rebuild", "lazuli deploy FOLDER --build"),
@@ -23,7 +24,8 @@ public final class CommandSuggestions {
             Map.entry("env, envs, variables, vars, settings, config:show, config:get, config:list", "lazuli config NAME"),
             Map.entry("config:set, config:add, env:set, variables:set", "lazuli set NAME KEY=VALUE"),
             Map.entry("unset, config:unset, config:remove, env:unset", "lazuli set NAME --unset KEY"),
-            Map.entry("domains:*, domain:*, routes:*, route:*, ingress", "lazuli set NAME web.route=HOST"),
+            Map.entry("secret:unset, secrets:unset", "lazuli secret rm NAME"),
+            Map.entry("domains:*, domain:*, routes:*, route:*, ingress", "lazuli set NAME web.routes=HOST,..."),
             Map.entry("ps:scale, resize, autoscale", "lazuli scale NAME ROLE=N"),
             Map.entry("ps:restart, apps:restart, reload", "lazuli restart NAME"),
             Map.entry("ps:stop, kill, pause", "lazuli stop NAME"),
@@ -32,15 +34,17 @@ public final class CommandSuggestions {
             Map.entry("tail, log, logs:tail", "lazuli logs NAME -f"),
             Map.entry("releases:*, versions, rollout:*", "lazuli history NAME"),
             Map.entry("releases:rollback, rollout:undo, undo, revert", "lazuli rollback NAME"),
-            Map.entry("maintenance:on, maintenance:off", "lazuli maintenance NAME on"),
+            Map.entry("maintenance:on", "lazuli maintenance NAME on"),
+            Map.entry("maintenance:off", "lazuli maintenance NAME off"),
             Map.entry("ssh:*, shell, bash, enter, attach, ps:exec", "lazuli exec -i NAME -- sh"),
             Map.entry("port-forward, proxy, tunnel, ps:forward", "lazuli connect NAME/ROLE PORT"),
             Map.entry("cron:*, cronjob:*, crontab, schedule, scheduler", "lazuli help jobs"),
             Map.entry("db:*, pg:*, postgres:*, psql, sql, addons:*", "lazuli help database"),
             Map.entry("storage:*, mount, snapshot:*, snapshots:*", "lazuli help volume"),
             Map.entry("send, enqueue", "lazuli queue put QUEUE TEXT"),
-            Map.entry("nodes, node:list, node:ls, get:nodes, machines, cluster:*, health", "lazuli status"),
-            Map.entry("node:add, node:join, machine:*", "lazuli node invite"),
+            Map.entry("nodes, node:list, node:ls, get:nodes, machines, machine:list, cluster:*, health", "lazuli status"),
+            Map.entry("node:add, node:join, machine:add", "lazuli node invite"),
+            Map.entry("machine:*", "lazuli help node"),
             Map.entry("auth:login, signin", "lazuli login"),
             Map.entry("dashboard, ui", "lazuli console"),
             Map.entry("version", "lazuli --version"),
@@ -52,6 +56,8 @@ public final class CommandSuggestions {
             List.of("create", "add", "new", "set"), List.of("show", "info", "describe", "inspect", "status", "snapshots"),
             List.of("put", "send", "push", "upload"), List.of("get", "receive", "download"), List.of("logs", "log"),
             List.of("shell", "psql", "connect"), List.of("restore", "rollback"));
+    /** These may mean only a part, so they lead to no synonym: {@code database unset} is not {@code database delete}. */
+    private static final Set<String> WITHOUT_SYNONYMS = Set.of("set", "unset", "revoke");
 
     private CommandSuggestions() {}
 
@@ -87,8 +93,9 @@ public final class CommandSuggestions {
 
     /** The subcommand that has this name, or one that means the same. */
     private static Optional<String> synonym(CommandLine parent, String word) {
-        return Stream.concat(Stream.of(word), SYNONYMS.stream().filter(same -> same.contains(word)).flatMap(List::stream))
-                .filter(parent.getSubcommands()::containsKey).findFirst()
+        Stream<String> synonyms = WITHOUT_SYNONYMS.contains(word) ? Stream.empty()
+                : SYNONYMS.stream().filter(same -> same.contains(word)).flatMap(List::stream);
+        return Stream.concat(Stream.of(word), synonyms).filter(parent.getSubcommands()::containsKey).findFirst()
                 .map(name -> parent.getCommandSpec().qualifiedName() + " " + name);
     }
 }
