@@ -79,6 +79,15 @@ abstract class WatchingTests extends ConsoleTests {
         });
     }
 
+    @Test
+    void theOverviewDoesNotAdviseToStartANodeWhileAllRun() {
+        ObjectNode status = (ObjectNode) api("GET", "/status", null);
+        status.putArray("problems").add("group 1 has no leader yet. All nodes run; if it stays so, run 'lazuli doctor'");
+        openOverviewWith(status);
+
+        assertThat(page.locator(".issues li").first().locator("code")).hasText(new String[] {"lazuli doctor"});
+    }
+
     private void openOverviewWith(ObjectNode status) {
         page.route("**/api/v1/status", route -> route.fulfill(new Route.FulfillOptions().setBody(status.toString())));
         page.route("**/api/v1/live*", route -> route.fulfill(new Route.FulfillOptions()

@@ -62,7 +62,9 @@ export function issuesOf({ status, deployments, instances, reasons, work, backup
     })),
     ...blocked.map(text => ({
       ...split(text), tone: 'bad', headline: 'Some data can be neither read nor written.',
-      advice: `${split(text).advice}. To start a node, ${start.how}`, link: [start.link, manual('Data safety', 'data-safety')],
+      ...text.includes('All nodes run') ? { link: manual('The doctor', 'doctor') } : {
+        advice: `${split(text).advice}. To start a node, ${start.how}`, link: [start.link, manual('Data safety', 'data-safety')],
+      },
     })),
     ...leaderless.length > 0 ? [] : reasons.map(text => ({
       tone: 'bad', headline: 'The cloud is not ready.', title: text, link: manual('The doctor', 'doctor'),
