@@ -87,10 +87,12 @@ class HelpTest {
     @Test
     void longListsOfOptionsHaveHeadings() {
         List<String> named = new ArrayList<>();
-        allCommands(ROOT).forEach(command -> OptionHeadings.group(path(command), ownOptions(command)).forEach((title, options) -> {
-            assertTrue(options.size() <= MAX_OPTIONS_OF_A_HEADING, path(command) + ": " + title);
-            options.forEach(option -> named.add(title + " " + option.longestName()));
-        }));
+        for (CommandSpec command : allCommands(ROOT).toList()) {
+            OptionHeadings.group(path(command), ownOptions(command)).forEach((title, options) -> {
+                assertTrue(options.size() <= MAX_OPTIONS_OF_A_HEADING, path(command) + ": " + title);
+                options.forEach(option -> named.add(title + " " + option.longestName()));
+            });
+        }
         OptionHeadings.ALL.forEach(heading -> heading.optionNames()
                 .forEach(option -> assertTrue(named.contains(heading.title() + " " + option), "no command has " + option)));
     }
@@ -114,8 +116,9 @@ class HelpTest {
         Pattern block = Pattern.compile("(?ms)^ *```(sh|console|)\\n(.*?)^ *```|^ *```.*?^ *```");
         List<String> mistakes = new ArrayList<>();
         int calls = 0;
-        try (Stream<Path> files = Stream.concat(Files.walk(MANUAL), Stream.of(MANUAL.resolve("../../README.md")))) {
-            for (Path page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
+        try (Stream<Path> files = Files.walk(MANUAL)) {
+            Stream<Path> pages = files.filter(file -> file.toString().endsWith(".md"));
+            for (Path page : Stream.concat(pages, Stream.of(MANUAL.resolve("../../README.md"))).toList()) {
                 // A block with prompts also has output, which may name a command in a sentence.
                 List<List<String>> found = block.matcher(Files.readString(page)).results().filter(code -> code.group(2) != null)
                         .flatMap(code -> code.group(2).replace("\\\n", " ").lines().map(String::strip)
@@ -135,7 +138,8 @@ class HelpTest {
         String page = Files.readString(file);
         String table = CommandCatalog.GROUPS.stream().map(group -> "### " + group.title()
                 + "\n\n| Command | Use it to | Subcommands |\n|---|---|---|\n"
-                + group.entries().stream().map(HelpTest::tableRow).collect(Collectors.joining())).collect(Collectors.joining("\n"));
+                + group.entries().stream().map(HelpTest::tableRow).collect(Collectors.joining()))
+                .collect(Collectors.joining("\n"));
         String current = page.substring(0, page.indexOf("<!-- commands -->")) + "<!-- commands -->\n" + table
                 + page.substring(page.indexOf("<!-- /commands -->"));
         if (System.getProperty("lazuli.golden", "").equals("write")) {
@@ -227,7 +231,8 @@ class HelpTest {
 
     private static List<OptionSpec> ownOptions(CommandSpec command) {
         return command.options().stream()
-                .filter(option -> !option.hidden() && !option.inherited() && !option.usageHelp() && !option.versionHelp()).toList();
+                .filter(option -> !option.hidden() && !option.inherited() && !option.usageHelp() && !option.versionHelp())
+                .toList();
     }
 
     private static String path(CommandSpec command) {

@@ -100,8 +100,8 @@ final class SourceFinder implements AutoCloseable {
         // A hint is not worth the failure of a deploy.
         boolean couldBeBuilt = need == BuildNeed.OPTIONAL && !cloud.hasFoundDeployment()
                 && new BuildSupport(request.command(), true).isSupported();
-        Optional<String> language = need != BuildNeed.NONE || flags.declinesBuild() || cloud.hasFoundDeployment() ? Optional.empty()
-                : RoleFinder.languageWithoutRecipe(folder.outline());
+        Optional<String> language = need != BuildNeed.NONE || flags.declinesBuild() || cloud.hasFoundDeployment()
+                ? Optional.empty() : RoleFinder.languageWithoutRecipe(folder.outline());
         folder.close();
         refuseImageFlags();
         DeploySource source = asItIs(flags.rules(remembered));

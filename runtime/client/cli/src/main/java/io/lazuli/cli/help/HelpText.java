@@ -57,8 +57,8 @@ public final class HelpText {
                 .filter(command -> !command.hidden() && CommandCatalog.find(command.name()).isEmpty())
                 .forEach(command -> help.row(new Row(command.name(), command.description()[0]), COMMAND_COLUMNS));
         help.section("Options of all commands", Stream.concat(
-                root.options().stream().filter(option -> option.scopeType() == CommandLine.ScopeType.INHERIT).map(HelpText::row), Stream.of(
-                        new Row(StandardOptions.JSON, "Print errors as JSON, and also the result if the command's help says so."),
+                root.options().stream().filter(option -> option.scopeType() == CommandLine.ScopeType.INHERIT).map(HelpText::row),
+                Stream.of(new Row(StandardOptions.JSON, "Print errors as JSON, and also the result if the command's help says so."),
                         new Row("-h, --help", "Show the options and examples of a command."))).toList());
         help.lines.addAll(List.of("", "'lazuli help COMMAND' explains a command. 'lazuli --version' prints the version."));
         return help.withManual("README.md");
@@ -80,7 +80,8 @@ public final class HelpText {
         help.section("Arguments", command.positionalParameters().stream().filter(parameter -> !parameter.hidden())
                 .map(parameter -> new Row(parameter.paramLabel(), description(parameter))).toList());
         List<OptionSpec> own = command.options().stream()
-                .filter(option -> !option.hidden() && !option.inherited() && !option.usageHelp() && !option.versionHelp()).toList();
+                .filter(option -> !option.hidden() && !option.inherited() && !option.usageHelp() && !option.versionHelp())
+                .toList();
         OptionHeadings.group(pathOf(command), own)
                 .forEach((heading, options) -> help.section(heading, options.stream().map(HelpText::row).toList()));
         help.lines.addAll(List.of("", "'lazuli --help' has the options of all commands, such as --project."));

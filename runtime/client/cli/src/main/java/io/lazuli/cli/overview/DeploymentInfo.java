@@ -39,7 +39,8 @@ record DeploymentInfo(
         Optional<Reply<JobApi.Jobs>> jobs = deployment.roles().stream().noneMatch(DeploymentInfo::isJob) ? Optional.empty()
                 : reader.read("jobs", JobApi.LIST, new OfDeployment(name));
         List<Reply<Trouble>> troubles = reader.readTroubles(name);
-        DeploymentState state = DeploymentState.of(deployment, history.map(Reply::value), instances.map(Reply::values), nowMillis);
+        DeploymentState state =
+                DeploymentState.of(deployment, history.map(Reply::value), instances.map(Reply::values), nowMillis);
         return new DeploymentInfo(state, shown, history.orElse(null), instances.orElse(List.of()), staged, volumes, databases,
                 jobs.map(reply -> reply.elements(JobApi.Jobs::jobs, "jobs")).orElse(List.of()),
                 jobs.map(reply -> reply.elements(JobApi.Jobs::runs, "runs")).orElse(List.of()), troubles, reader.unchecked());

@@ -62,7 +62,8 @@ class DeploymentStateTest {
     @Test
     void whatCannotBeReadIsNotGuessed() {
         assertEquals(DeploymentState.UNKNOWN, DeploymentState.of(shop(1, 1), LIVE, Optional.empty(), HOUR_MILLIS));
-        assertEquals(DeploymentState.UNKNOWN, DeploymentState.of(shop(1, 1), Optional.empty(), Optional.of(List.of()), HOUR_MILLIS));
+        assertEquals(DeploymentState.UNKNOWN, DeploymentState.of(shop(1, 1), Optional.empty(), Optional.of(List.of()),
+                HOUR_MILLIS));
     }
 
     private static Optional<History> history(int current, String stage) {
