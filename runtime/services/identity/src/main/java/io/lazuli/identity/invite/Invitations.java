@@ -18,6 +18,7 @@ import io.lazuli.identity.mail.Mail;
 import io.lazuli.identity.mail.MailAddresses;
 import io.lazuli.identity.mail.MailException;
 import io.lazuli.identity.mail.Mailer;
+import io.lazuli.identity.manage.KnownSites;
 import io.lazuli.identity.token.DirectoryLease;
 import io.lazuli.identity.token.IssuerAddress;
 import io.lazuli.kernel.Blocking;

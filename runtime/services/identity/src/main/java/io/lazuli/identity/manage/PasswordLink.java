@@ -4,7 +4,6 @@ import io.lazuli.api.Call;
 import io.lazuli.api.identity.UserApi;
 import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.Fact.User;
-import io.lazuli.identity.invite.KnownSites;
 import io.lazuli.identity.mail.MailException;
 import io.lazuli.identity.mail.MailTexts;
 import io.lazuli.identity.mail.Mailer;

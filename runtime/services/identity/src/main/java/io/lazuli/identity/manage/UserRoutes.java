@@ -22,7 +22,6 @@ import io.lazuli.identity.directory.Randoms;
 import io.lazuli.identity.directory.SecondFactors;
 import io.lazuli.identity.directory.Secret;
 import io.lazuli.identity.directory.Urls;
-import io.lazuli.identity.invite.KnownSites;
 import io.lazuli.identity.mail.Mailer;
 import io.lazuli.identity.token.DirectoryLease;
 import io.lazuli.identity.token.IssuerAddress;

@@ -6,7 +6,7 @@ import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
 import io.lazuli.identity.directory.Urls;
-import io.lazuli.identity.invite.KnownSites;
+import io.lazuli.identity.manage.KnownSites;
 import io.lazuli.identity.token.Claims;
 import io.lazuli.identity.token.Session;
 import io.lazuli.kernel.Blocking;

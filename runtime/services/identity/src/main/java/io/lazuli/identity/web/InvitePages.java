@@ -6,7 +6,7 @@ import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.identity.directory.Urls;
 import io.lazuli.identity.invite.InvitationRules;
 import io.lazuli.identity.invite.Invitations;
-import io.lazuli.identity.invite.KnownSites;
+import io.lazuli.identity.manage.KnownSites;
 import io.lazuli.identity.token.SiteSignIn;
 import io.lazuli.security.identity.Admissions;
 import io.lazuli.security.identity.BrowserSignIn.Proposal;

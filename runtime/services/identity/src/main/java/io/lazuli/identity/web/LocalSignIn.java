@@ -9,7 +9,7 @@ import io.lazuli.identity.directory.Fact.User;
 import io.lazuli.identity.directory.SecondFactors;
 import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
-import io.lazuli.identity.invite.KnownSites;
+import io.lazuli.identity.manage.KnownSites;
 import io.lazuli.identity.token.Session;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.lazuli.identity.invite;
+package io.lazuli.identity.manage;
 
 import io.lazuli.api.identity.UserApi;
 import io.lazuli.identity.directory.Directory;
@@ -42,7 +42,7 @@ public record KnownSites(DeploymentSites deployments) {
     }
 
     /** Returns the host that the invitation leads to, if a deployment of its project is served there. */
-    Optional<String> hostOf(Invitation invitation) {
+    public Optional<String> hostOf(Invitation invitation) {
         String host = hostOf(invitation.homeUrl());
         return host.isEmpty() ? Optional.empty() : all().stream().filter(site -> site.project().equals(invitation.project()))
                 .map(site -> hostOf(site.url())).filter(host::equalsIgnoreCase).findAny();
