@@ -58,7 +58,8 @@ public final class HelpText {
                 .forEach(command -> help.row(new Row(command.name(), command.description()[0]), COMMAND_COLUMNS));
         help.section("Options of all commands", Stream.concat(
                 root.options().stream().filter(option -> option.scopeType() == CommandLine.ScopeType.INHERIT).map(HelpText::row),
-                Stream.of(new Row(StandardOptions.JSON, "Print errors as JSON, and also the result if the command's help says so."),
+                Stream.of(new Row(StandardOptions.JSON,
+                                "Print errors as JSON, and also the result if the command's help says so."),
                         new Row("-h, --help", "Show the options and examples of a command."))).toList());
         help.lines.addAll(List.of("", "'lazuli help COMMAND' explains a command. 'lazuli --version' prints the version."));
         return help.withManual("README.md");
