@@ -1,6 +1,6 @@
 package io.lazuli.host.code;
 
-import io.lazuli.support.persistence.PersistenceFailures;
+import io.lazuli.host.ErrorLine;
 
 /** Says in one line what went wrong in role code. */
 public final class Errors {
@@ -14,13 +14,7 @@ public final class Errors {
     private Errors() {}
 
     public static String describe(Throwable thrown) {
-        String line;
-        try {
-            line = PersistenceFailures.describe(thrown).strip().replaceAll("\\s+", " ");
-        } catch (RuntimeException e) {
-            line = thrown.getClass().getName();
-        }
-        return cut(line);
+        return cut(ErrorLine.of(thrown));
     }
 
     /** Also for what a role host says, which is not trusted. */

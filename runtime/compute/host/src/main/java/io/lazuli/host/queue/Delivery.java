@@ -1,6 +1,6 @@
 package io.lazuli.host.queue;
 
-import io.lazuli.host.code.Errors;
+import io.lazuli.host.ErrorLine;
 import io.lazuli.role.QueueRole;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.RoleMessage;
@@ -143,7 +143,7 @@ final class Delivery {
         } else {
             boolean isNew = setup.loggedFailures().isNew(held.id(), failure);
             log(Level.WARNING, "failed in attempt " + message.attempt() + " of " + message.maxAttempts()
-                    + (isNew ? "" : ", as before: " + Errors.describe(failure)), isNew ? failure : null);
+                    + (isNew ? "" : ", as before: " + ErrorLine.of(failure)), isNew ? failure : null);
         }
         return Attempts.failed(setup.options(), message, failure, blameless);
     }

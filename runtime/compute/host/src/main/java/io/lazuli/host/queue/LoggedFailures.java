@@ -1,6 +1,6 @@
 package io.lazuli.host.queue;
 
-import io.lazuli.host.code.Errors;
+import io.lazuli.host.ErrorLine;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -18,7 +18,7 @@ final class LoggedFailures {
 
     /** Returns false if this message has failed with the same error at the same place before. */
     boolean isNew(String messageId, Throwable failure) {
-        Key key = new Key(messageId, Objects.hash(Errors.describe(failure), List.of(failure.getStackTrace())));
+        Key key = new Key(messageId, Objects.hash(ErrorLine.of(failure), List.of(failure.getStackTrace())));
         synchronized (logged) {
             boolean added = logged.add(key);
             if (logged.size() > MAX_REMEMBERED) {
