@@ -85,7 +85,7 @@
     <revision>0.1.0-SNAPSHOT</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <pekko.version>1.7.0</pekko.version>
     <scala.binary.version>2.13</scala.binary.version>
@@ -114,8 +114,8 @@
     <jmh.version>1.37</jmh.version>
     <!-- How long tests wait for what they expect: on any machine longer than it takes. -->
     <lazuli.test.patience>-Dpekko.actor.testkit.typed.single-expect-default=60s -Dpekko.actor.testkit.typed.default-timeout=60s -Dpekko.actor.testkit.typed.system-shutdown-default=60s -Dpekko.actor.testkit.typed.filter-leeway=60s -Dpekko.test.single-expect-default=60s -Dpekko.test.default-timeout=60s</lazuli.test.patience>
-    <!-- RocksDB, Netty and Kryo use native memory or internal access that newer JDKs warn about. -->
-    <lazuli.test.jvm>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:MaxDirectMemorySize=3g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow ${lazuli.test.patience}</lazuli.test.jvm>
+    <!-- RocksDB, Netty and Kryo use native memory or internal access that the JDK warns about. -->
+    <lazuli.test.jvm>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:MaxDirectMemorySize=3g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow ${lazuli.test.patience}</lazuli.test.jvm>
     <!-- JUnit's expression for the tags of the tests that run. System tests have a tag; the class Area lists them. -->
     <lazuli.test.tags>none()</lazuli.test.tags>
     <!-- Where the tests of this build note what they have skipped. -->
@@ -290,10 +290,18 @@
     </pluginManagement>
     <plugins>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.7.0</version>
+        <inherited>false</inherited>
+        <executions><execution>
+          <goals><goal>enforce</goal></goals>
+          <configuration><rules><requireMavenVersion><version>[3.10,)</version></requireMavenVersion></rules></configuration>
+        </execution></executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId><version>3.2.0</version>
         <executions><execution>
           <goals><goal>select-jdk-toolchain</goal></goals>
-          <configuration><version>[21,)</version></configuration>
+          <configuration><version>[25,)</version></configuration>
         </execution></executions>
       </plugin>
       <!-- Maven 3 would install poms with the variable in their version, which no other build can read. -->

@@ -2,7 +2,7 @@
 #
 # Confines its own process, and then becomes the program. That can write only below the current directory, and has no network, no
 # children and no hold on other processes. It needs no privilege and no namespace, so it works within a role's sandbox and without.
-# It is Perl because Java 21 makes no system calls, and every Debian has Perl.
+# It is Perl because that starts far faster than a JVM, and every Debian has it.
 use strict;
 use warnings;
 use Config;

@@ -47,16 +47,16 @@ class LauncherTest {
 
     @Test
     void theJdkThatIsAskedForIsTaken() throws Exception {
-        Path jdk = jdk("asked", "21.0.2");
+        Path jdk = jdk("asked", "25.0.2");
         jdk("newer", "99");
         assertTrue(run(launcher, Map.of("LAZULI_JAVA_HOME", jdk.toString()), "ps").output().contains("jdk asked"));
     }
 
     @Test
     void anOldJdkThatIsAskedForIsRefused() throws Exception {
-        Run run = run(launcher, Map.of("LAZULI_JAVA_HOME", jdk("old", "17.0.1").toString()), "ps");
+        Run run = run(launcher, Map.of("LAZULI_JAVA_HOME", jdk("old", "24.0.1").toString()), "ps");
         assertEquals(1, run.status());
-        assertTrue(run.output().contains("is no JDK of version 21 or newer"), run.output());
+        assertTrue(run.output().contains("is no JDK of version 25 or newer"), run.output());
     }
 
     @Test
@@ -70,7 +70,7 @@ class LauncherTest {
     @Test
     void argumentsArriveAsTheyWereGivenThroughASymbolicLink() throws Exception {
         Path link = Files.createSymbolicLink(root.resolve("link"), launcher);
-        Run run = run(link, Map.of("LAZULI_JAVA_HOME", jdk("asked", "21").toString()), "queue", "put", "q", "a  b*");
+        Run run = run(link, Map.of("LAZULI_JAVA_HOME", jdk("asked", "25").toString()), "queue", "put", "q", "a  b*");
         assertEquals(0, run.status());
         assertTrue(run.output().endsWith("[io.lazuli.cli.Main][queue][put][q][a  b*]\n"), run.output());
     }
@@ -224,7 +224,7 @@ class LauncherTest {
 
     @Test
     void theDistributionsOwnJdkGoesBeforeThatOfTheMachine() throws Exception {
-        Files.move(jdk("own", "21"), launcher.resolveSibling("../jdk"));
+        Files.move(jdk("own", "25"), launcher.resolveSibling("../jdk"));
         assertTrue(run(launcher, Map.of("JAVA_HOME", jdk("newer", "99").toString()), "ps").output().contains("jdk own"));
     }
 
@@ -247,7 +247,7 @@ class LauncherTest {
             ownSharing.put("LAZULI_NODE_OPTS", "-Dx=y " + heap);
             assertEquals(heap.equals("-Xms1g"), run(launcher, ownSharing, "node").output().contains("AOTCache"), heap);
         }
-        jdk("asked", "21");
+        jdk("asked", "25");
         assertTrue(run(launcher, environment, "node").output().contains("SharedArchiveFile=" + archive), "an older JDK");
 
         Files.writeString(built, "second");

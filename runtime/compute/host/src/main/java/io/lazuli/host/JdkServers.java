@@ -18,11 +18,6 @@ public final class JdkServers {
     private static final int MAX_IDLE_SECONDS = 120;
     /** Of a request body that the handler has not read. With more the connection is reset, which can lose the answer. */
     private static final int MAX_SKIPPED_BYTES = 64 << 20;
-    /**
-     * The server waits for its sockets in synchronized methods. Before this version of Java that pins a virtual thread to its
-     * carrier, so a few slow clients would stop every instance in the JVM.
-     */
-    private static final int FIRST_JAVA_WITHOUT_PINNING = 24;
 
     // The JDK reads these once, for its first server. What an operator has set stays.
     static {
@@ -45,8 +40,6 @@ public final class JdkServers {
 
     /** Has a thread of this name for each request. */
     public static ExecutorService threads(String name) {
-        return Runtime.version().feature() >= FIRST_JAVA_WITHOUT_PINNING
-                ? Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name(name).factory())
-                : Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name(name).factory());
+        return Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name(name).factory());
     }
 }

@@ -14,8 +14,8 @@
     <servlet-name>jsp</servlet-name>
     <servlet-class>org.eclipse.jetty.@ENVIRONMENT@.jsp.JettyJspServlet</servlet-class>
     <init-param><param-name>development</param-name><param-value>false</param-value></init-param>
-    <init-param><param-name>compilerSourceVM</param-name><param-value>21</param-value></init-param>
-    <init-param><param-name>compilerTargetVM</param-name><param-value>21</param-value></init-param>
+    <init-param><param-name>compilerSourceVM</param-name><param-value>25</param-value></init-param>
+    <init-param><param-name>compilerTargetVM</param-name><param-value>25</param-value></init-param>
     <load-on-startup>0</load-on-startup>
   </servlet>
   <servlet-mapping>

@@ -8,8 +8,7 @@ import com.sun.net.httpserver.HttpHandler;
  * ways. The exchange is closed when the method returns. An exception from it is logged and fails that request only.
  *
  * <p>The client gets status 500 for an exception before the answer's head, and a cut connection for one within the body.
- * An answer of unknown length is therefore complete only when the method returns. Before Java 24 the threads are platform
- * threads, because the JDK's server pins virtual ones there.
+ * An answer of unknown length is therefore complete only when the method returns.
  *
  * <p>A class that needs no context may implement {@link HttpHandler} alone.
  */

@@ -1,6 +1,7 @@
 package io.lazuli.systemtest.applications;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.testing.process.Clouds;
 import io.lazuli.testing.process.LazuliCloud;
@@ -24,8 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Area.WEB)
 class ServletArchiveIT {
 
-    private static final int FIRST_JAVA_WITH_AOT = 25;
-
     @Test
     @Needs(Prerequisite.BUBBLEWRAP)
     void bothContainersStartFromTheirArchivesInASandboxAndCompilePages(@TempDir Path scratch) throws IOException {
@@ -41,8 +40,7 @@ class ServletArchiveIT {
                     assertEquals("[a&lt;b][c]/x!", new String(page.readAllBytes(), StandardCharsets.UTF_8).strip());
                 }
                 long pid = cloud.command("ps", api, "--json").json().findPath("pid").asLong();
-                assertEquals(Runtime.version().feature() >= FIRST_JAVA_WITH_AOT,
-                        Files.readString(Path.of("/proc/" + pid + "/maps")).contains("servlet-" + api + ".aot"), api);
+                assertTrue(Files.readString(Path.of("/proc/" + pid + "/maps")).contains("servlet-" + api + ".aot"), api);
             }
         }
     }

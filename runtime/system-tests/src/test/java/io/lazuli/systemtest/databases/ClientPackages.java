@@ -29,7 +29,7 @@ final class ClientPackages {
     /** An executable jar with Tomcat, HikariCP and Flyway, laid out as Spring Boot's plug-in does it. */
     static Path springBoot(Path directory) throws IOException {
         List<Path> jars = libraries("boot/(?!spring-boot-loader).*|jakarta/(spring|micrometer).*");
-        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "--release", "21", "-nowarn", "-proc:none",
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "--release", "25", "-nowarn", "-proc:none",
                 "-d", directory.toString(), "-cp", jars.stream().map(Path::toString).collect(Collectors.joining(":")),
                 "src/test/resources/boot/Orders.java"));
         Path file = Files.copy(libraries("boot/spring-boot-loader.*").getFirst(), directory.resolve("orders.jar"));

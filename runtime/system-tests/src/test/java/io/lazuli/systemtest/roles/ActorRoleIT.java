@@ -275,7 +275,7 @@ class ActorRoleIT {
         Path classes = Files.createDirectories(files.resolve("classes"));
         String classPath = libraries.stream().map(Path::toString)
                 .collect(Collectors.joining(":", System.getProperty("java.class.path") + ":", ""));
-        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "--release", "21", "-nowarn", "-proc:none",
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "--release", "25", "-nowarn", "-proc:none",
                 "-d", classes.toString(), "-cp", classPath, SOURCES + "/Orders.java", SOURCES + "/Ledger.java"));
         String file = TestPackage.of(SHOP.formatted(serviceUrl(), version)).write(files.resolve("shop-" + version + ".jar"));
         try (FileSystem jar = FileSystems.newFileSystem(Path.of(file));

@@ -92,7 +92,7 @@ final class FutureVersion {
         try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, null);
                 Stream<Path> jars = Files.list(libraries); Stream<Path> changed = Files.walk(sources)) {
             String classPath = jars.map(Path::toString).collect(Collectors.joining(File.pathSeparator));
-            List<String> options = List.of("--release", "21", "-proc:none", "-cp", classPath, "-d", classes.toString());
+            List<String> options = List.of("--release", "25", "-proc:none", "-cp", classPath, "-d", classes.toString());
             var units = manager.getJavaFileObjectsFromPaths(changed.filter(Files::isRegularFile).toList());
             if (!compiler.getTask(complaints, manager, null, options, null, units).call()) {
                 throw new AssertionError("the future does not compile:\n" + complaints);

@@ -37,7 +37,6 @@ public final class StartArchive {
 
     private static final String NAME = "node";
     private static final String ROLE_HOST_NAME = "role-host";
-    private static final int FIRST_JAVA_WITH_AOT = 25;
     /** It limits its own time. */
     private static final String ROLE_HOST_RECORDER = "io.lazuli.host.process.RoleHostArchive";
     private static final String SERVLET_RECORDER = "io.lazuli.host.packages.ServletArchive";
@@ -181,7 +180,7 @@ public final class StartArchive {
         if (isCurrent(name)) {
             return;
         }
-        for (Kind kind : Runtime.version().feature() >= FIRST_JAVA_WITH_AOT ? List.of(Kind.values()) : List.of(Kind.CLASS_DATA)) {
+        for (Kind kind : Kind.values()) {
             try {
                 record(name, kind, recorder);
                 return;
@@ -277,7 +276,7 @@ public final class StartArchive {
         }
     }
 
-    /** Java 21 makes its archives read-only, and a file is opened for writing to be synced. */
+    /** The JVM may make an archive read-only, and a file is opened for writing to be synced. */
     private static void publish(Path fresh, Path archive) throws IOException {
         fresh.toFile().setWritable(true);
         DurableFiles.moveInto(fresh, archive);

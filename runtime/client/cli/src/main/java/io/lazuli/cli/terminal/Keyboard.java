@@ -14,16 +14,7 @@ public final class Keyboard {
     }
 
     public static Optional<Keyboard> find() {
-        return Optional.ofNullable(System.console()).filter(Keyboard::isTerminal).map(Keyboard::new);
-    }
-
-    /** Java 22 to 24 have a console also if the input is a pipe. Java 21 lacks the method that tells. */
-    private static boolean isTerminal(java.io.Console candidate) {
-        try {
-            return (Boolean) java.io.Console.class.getMethod("isTerminal").invoke(candidate);
-        } catch (ReflectiveOperationException absent) {
-            return true;
-        }
+        return Optional.ofNullable(System.console()).filter(java.io.Console::isTerminal).map(Keyboard::new);
     }
 
     /** Anything but a yes is a no, and so is the end of the input. */

@@ -25,7 +25,7 @@ class QuickBuildTest {
 
     private static final String PATHS = "-d /a b/target/classes -classpath /a b/target/classes:/c d/e.jar: -sourcepath "
             + "/a b/src/main/java:/a b/target/generated-sources/annotations: -s /a b/target/generated-sources/annotations ";
-    private static final String OPTIONS = "-g --release 21 -encoding UTF-8 -XDuseUnsharedTable=true";
+    private static final String OPTIONS = "-g --release 25 -encoding UTF-8 -XDuseUnsharedTable=true";
 
     @TempDir
     private Path project;

@@ -44,7 +44,7 @@ final class HandlerServer {
      * connections and are interrupted. An interrupt of the caller ends the waiting; the port is closed then too.
      */
     void stop(long graceMillis) throws InterruptedException {
-        // The server's own delay is of no use: it waits for exchanges that have failed, and on Java 21 also when there are none.
+        // The server's own delay is of no use: it waits for exchanges that have failed.
         requests.shutdown();
         try {
             requests.awaitTermination(graceMillis, TimeUnit.MILLISECONDS);

@@ -33,8 +33,8 @@ public record ServletContainer(List<String> arguments, Path libraries, Optional<
             "-XX:Tier4BackEdgeThreshold=800000")).toList();
 
     private static final String FOLDER = "servlet";
-    /** From this version on a JVM warns of {@code sun.misc.Unsafe}, which the libraries of most WARs use. */
-    private static final int FIRST_JAVA_THAT_WARNS = 24;
+    /** Without it the JVM warns of {@code sun.misc.Unsafe}, which the libraries of most WARs use. */
+    private static final String ALLOW_UNSAFE = "--sun-misc-unsafe-memory-access=allow";
 
     /** Reads the package, so it blocks. A WAR that is the whole package is not expected in the working directory. */
     public static ServletContainer of(InstanceKey key, WebOptions web, Path jar, Path workDirectory, long stopTimeoutMillis)
@@ -56,11 +56,8 @@ public record ServletContainer(List<String> arguments, Path libraries, Optional<
         List<Path> jars =
                 DurableFiles.list(libraries).stream().filter(file -> file.toString().endsWith(".jar")).sorted().toList();
         List<String> arguments = new ArrayList<>(List.of(
-                "-cp", jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
+                ALLOW_UNSAFE, "-cp", jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
                 "io.lazuli.servlet." + api.word() + ".Main", war.toString(), Long.toString(stopTimeoutMillis)));
-        if (Runtime.version().feature() >= FIRST_JAVA_THAT_WARNS) {
-            arguments.addFirst("--sun-misc-unsafe-memory-access=allow");
-        }
         sessions.ifPresent(arguments::add);
         return new ServletContainer(List.copyOf(arguments), libraries,
                 ServletArchive.find(System.getProperty(FastStart.SHARING_PROPERTY, ""), api, jars));

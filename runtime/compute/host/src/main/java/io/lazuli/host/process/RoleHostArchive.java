@@ -56,11 +56,10 @@ public final class RoleHostArchive {
             return;
         }
         rehearse(List.of("-XX:DumpLoadedClassList=" + CLASS_LIST), scratch);
-        // Java 24 and later can also link the classes in advance.
         Process dump = start(List.of(
                 "-Xshare:dump", "-XX:SharedClassListFile=" + CLASS_LIST,
                 "-XX:SharedArchiveFile=" + Path.of(args[0]).toAbsolutePath(),
-                "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+AOTClassLinking"), scratch);
+                "-XX:+AOTClassLinking"), scratch);
         dump.getInputStream().transferTo(System.out);
         awaitSuccess(dump);
     }

@@ -46,8 +46,6 @@ final class RoleHostCommandLine {
     private static final String HUGE_PAGES = "-XX:[+-]UseTransparentHugePages";
     /** Instances have virtual threads; so many of them can compute at the same time without keeping the others from running. */
     private static final int CARRIER_THREADS = 16;
-    /** Without the option, Java 24 and later warn that Scala and Pekko use {@code sun.misc.Unsafe}. Java 22 refuses it. */
-    private static final int FIRST_JAVA_WITH_UNSAFE_OPTION = 23;
 
     /** The JVM refuses an AOT cache beside these options. */
     private static final Pattern AOT_CONFLICT = Pattern.compile("-Xshare:|SharedArchiveFile|ClassList");
@@ -95,10 +93,9 @@ final class RoleHostCommandLine {
                 "-Djdk.virtualThreadScheduler.parallelism=" + Math.max(CARRIER_THREADS, Runtime.getRuntime().availableProcessors()),
                 "-Dlogback.configurationFile=io/lazuli/host/process/logback-role-host.xml",
                 "-Dstderr.encoding=UTF-8",
-                "-Dfile.encoding=UTF-8"));
-        if (Runtime.version().feature() >= FIRST_JAVA_WITH_UNSAFE_OPTION) {
-            command.add("--sun-misc-unsafe-memory-access=allow");
-        }
+                "-Dfile.encoding=UTF-8",
+                // Without it the JVM warns that Scala and Pekko use sun.misc.Unsafe.
+                "--sun-misc-unsafe-memory-access=allow"));
         if (kind == RoleKind.ENTITY) {
             command.addAll(LESS_INLINING);
             ManagementFactory.getRuntimeMXBean().getInputArguments().stream()

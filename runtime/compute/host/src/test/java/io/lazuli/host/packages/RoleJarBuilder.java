@@ -90,7 +90,7 @@ public final class RoleJarBuilder {
                         return new ClassFile(name, classes);
                     }
                 }) {
-            List<String> options = List.of("--release", "21", "-proc:none", "-cp", System.getProperty("java.class.path"));
+            List<String> options = List.of("--release", "25", "-proc:none", "-cp", System.getProperty("java.class.path"));
             if (!compiler.getTask(null, memory, problems, options, null, files).call()) {
                 Optional<Diagnostic<? extends JavaFileObject>> first = problems.getDiagnostics().stream()
                         .filter(problem -> problem.getKind() == Diagnostic.Kind.ERROR).findFirst();

@@ -67,7 +67,7 @@ public final class Attempt implements StepContext {
 
     TaskOutcome runInTime(Consumer<Thread> onSlow) throws InterruptedException {
         FutureTask<TaskOutcome> outcome = new FutureTask<>(() -> call(step().body()));
-        Thread thread = code.newThread("step " + task.name(), outcome, false);
+        Thread thread = code.newThread("step " + task.name(), outcome);
         thread.start();
         try {
             long leftMillis = step().timeout().toMillis();

@@ -73,7 +73,7 @@ final class Replay {
         CompletableFuture<Decision> made = decision;
         // The JVM keeps all virtual threads that run, except those of an executor that nobody refers to. See exit.
         ExecutorService executor = Executors.newThreadPerTaskExecutor(task -> {
-            thread = code.newThread("workflow " + workflowId, task, mayPark);
+            thread = code.newThread("workflow " + workflowId, task);
             return thread;
         });
         executor.execute(() -> run(new Course(this, first.getAndSet(null))));

@@ -18,8 +18,6 @@ public final class WorkflowCode {
 
     /** Each is a second. */
     static final int MAX_REPLAY_TICKS = 60;
-    /** Before this version of Java, a virtual thread that parks inside {@code synchronized} keeps its carrier. */
-    private static final int JAVA_WITHOUT_PINNING = 24;
 
     final WorkflowRole<?, ?> role;
     final RoleContext context;
@@ -98,14 +96,9 @@ public final class WorkflowCode {
         return steps.ofTask(task.name()).map(declared -> new Attempt(this, task, declared));
     }
 
-    /**
-     * A thread for role code that is not started yet.
-     *
-     * @param mayPark whether it may park for long inside that code
-     */
-    Thread newThread(String name, Runnable code, boolean mayPark) {
-        boolean pins = mayPark && Runtime.version().feature() < JAVA_WITHOUT_PINNING;
-        Thread thread = (pins ? Thread.ofPlatform().daemon() : Thread.ofVirtual()).name(name).unstarted(code);
+    /** A thread for role code that is not started yet. */
+    Thread newThread(String name, Runnable code) {
+        Thread thread = Thread.ofVirtual().name(name).unstarted(code);
         thread.setContextClassLoader(role.getClass().getClassLoader());
         return thread;
     }

@@ -101,8 +101,7 @@ public final class Mailer {
             throw smtp.failed(Reason.TEMPORARY, "is busy with " + MAX_CONNECTIONS + " mails of this node; try again");
         }
         CompletableFuture<Void> done = new CompletableFuture<>();
-        // The library waits inside monitors, which would pin the carrier of a virtual thread on Java 21.
-        Thread sender = Thread.ofPlatform().daemon().name("lazuli-mail").start(() -> {
+        Thread sender = Thread.ofVirtual().name("lazuli-mail").start(() -> {
             try {
                 smtp.send(mail, senderName, password);
                 done.complete(null);
