@@ -13,7 +13,7 @@
 
   <dependencies>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-role-api</artifactId><scope>provided</scope></dependency>
-    <dependency><groupId>org.json</groupId><artifactId>json</artifactId><version>20250517</version></dependency>
+    <dependency><groupId>org.json</groupId><artifactId>json</artifactId><version>20260814</version></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 

@@ -56,7 +56,7 @@ public final class Fixtures implements ParameterResolver, InvocationInterceptor 
             case CLASS -> topLevelClassOf(context);
             case JVM -> context.getRoot();
         };
-        return owner.getStore(NAMESPACE).getOrComputeIfAbsent(type);
+        return owner.getStore(NAMESPACE).computeIfAbsent(type);
     }
 
     private static ExtensionContext topLevelClassOf(ExtensionContext context) {

@@ -3,6 +3,7 @@ package io.lazuli.cli.importing;
 import de.siegmar.fastcsv.reader.AbstractBaseCsvCallbackHandler;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import io.lazuli.cli.terminal.CliException;
 import java.io.FilterReader;
 import java.io.IOException;
@@ -37,7 +38,8 @@ final class CsvRecords {
         text.skipLines(skippedLines);
         rows = new Rows(text, skippedLines, spaced);
         records = CsvReader.builder().fieldSeparator(delimiter).quoteCharacter(quote).skipEmptyLines(false)
-                .allowExtraFields(true).allowMissingFields(true).trimWhitespacesAroundQuotes(true).maxBufferSize(MAX_ROW_CHARS)
+                .extraFieldStrategy(FieldMismatchStrategy.IGNORE).missingFieldStrategy(FieldMismatchStrategy.IGNORE)
+                .trimWhitespacesAroundQuotes(true).maxBufferSize(MAX_ROW_CHARS)
                 .build(rows, new Ended(text.reader())).iterator();
     }
 

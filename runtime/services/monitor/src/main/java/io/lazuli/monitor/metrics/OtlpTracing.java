@@ -113,11 +113,6 @@ final class OtlpTracing implements Tracing {
     private static final class HeaderGetter implements TextMapGetter<Function<String, List<String>>> {
 
         @Override
-        public Iterable<String> keys(Function<String, List<String>> headers) {
-            return W3C.fields();
-        }
-
-        @Override
         public String get(Function<String, List<String>> headers, String name) {
             List<String> values = headers.apply(name);
             return values.isEmpty() ? null : String.join(",", values);

@@ -3,6 +3,7 @@ package io.lazuli.samples.teamsite.sheets;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
+import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import io.lazuli.samples.teamsite.base.Formats;
 import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.lists.Amount;
@@ -55,7 +56,8 @@ final class CsvFile {
     }
 
     private static CsvReader<CsvRecord> reader(String text, Separator separator) {
-        return CsvReader.builder().fieldSeparator(separator.character()).allowExtraFields(true).allowMissingFields(true)
+        return CsvReader.builder().fieldSeparator(separator.character())
+                .extraFieldStrategy(FieldMismatchStrategy.IGNORE).missingFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .maxBufferSize(MAX_FIELD_LENGTH).trimWhitespacesAroundQuotes(separator != Separator.TAB).ofCsvRecord(text);
     }
 
