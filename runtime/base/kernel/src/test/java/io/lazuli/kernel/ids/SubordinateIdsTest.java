@@ -75,7 +75,7 @@ class SubordinateIdsTest {
         return SystemTool.run(List.of("unshare", "--mount", "sh", "-ec", """
                 exec 3<"$0"; umask 022; mount -t tmpfs t /tmp; cd /tmp; mkdir -p etc bin lib samples jdk/bin; cat <&3 >bin/lazuli
                 printf %s "$1" >etc/subuid; printf %s "$2" >etc/subgid; mount -t overlay -o lowerdir=etc:/etc o /etc
-                touch built lib/lazuli-node-1.jar; echo JAVA_VERSION=21 >jdk/release
+                touch built lib/lazuli-node-1.jar; echo JAVA_VERSION=25 >jdk/release
                 echo 'grep NoNewPrivs /proc/self/status
                     nsenter --preserve-credentials --user=/proc/$$/fd/8 cat /proc/self/uid_map /proc/self/gid_map' >jdk/bin/java
                 chmod +x jdk/bin/java
