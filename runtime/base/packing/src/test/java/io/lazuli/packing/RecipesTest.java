@@ -39,7 +39,7 @@ class RecipesTest {
     private Path folder;
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', quoteCharacter = '`', commentCharacter = '%', textBlock = """
             package.json={'engines': {'node': '22.x'}}                           # 22.4.1   # 20.20.2
             package.json={'engines': {'node': '>= 18.17 < 21 || ^24'}}           # 24.1.0   # 22.0.0
             package.json={'engines': {'node': '20'}};.nvmrc=22                   # 20.1.0   # 22.0.0
@@ -118,7 +118,7 @@ class RecipesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', quoteCharacter = '`', commentCharacter = '%', textBlock = """
             package.json={'scripts': {'start': 'next start', 'build': 'b'}}            # APPLICATION # node_manager='npm'
             package.json={'scripts': {'start': 'react-scripts start', 'build': 'b'}}   # SITE        # node_script='build'
             package.json={'scripts': {'start': 's', 'build': 'b'}};next.config.ts=output: 'export' # SITE # is_site='true'
@@ -143,7 +143,7 @@ class RecipesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', quoteCharacter = '`', commentCharacter = '%', textBlock = """
             Gemfile=;package.json={};Procfile=web: puma                # there is no recipe for Ruby
             requirements.txt=;tool.py=                                 # add a Procfile
             pyproject.toml=[project                                    # pyproject.toml is no valid TOML in line 1

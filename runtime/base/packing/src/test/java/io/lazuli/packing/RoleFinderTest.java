@@ -65,7 +65,7 @@ class RoleFinderTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             README=                                                      | no Procfile, no package.json with a start script
             go.mod=;main.go=                                             | there is no recipe for Go (go.mod); add a Dockerfile
             index.php=                                                   | there is no recipe for PHP (index.php)

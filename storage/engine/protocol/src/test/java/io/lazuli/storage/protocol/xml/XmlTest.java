@@ -22,7 +22,7 @@ class XmlTest {
         "<t/>|",
         "<t />|",
         "<t></t>|",
-        "<t>  </t>|  ",
+        "<t>  </t>|'  '",
         "<t>a&lt;b&gt;&amp;&quot;&apos;</t>|a<b>&\"'",
         "<t>&#65;&#x42;&#x1F600;</t>|AB😀",
         "<t><![CDATA[<a>&amp;]] >]]></t>|<a>&amp;]] >",
