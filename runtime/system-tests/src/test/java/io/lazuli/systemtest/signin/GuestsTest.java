@@ -90,11 +90,11 @@ class GuestsTest extends IssuerTests {
     }
 
     @Test
-    void aMailNamesTheSiteOnlyIfTheProjectServesIt() {
+    void aMailNamesTheSiteOnlyIfTheProjectServesItAndNeverItsHost() {
         String wiki = site("wiki").origin();
         cloud.command("project", "invite", "office", "hal@example.org", "--landing", wiki + "/start");
         String named = mails.awaitMailTo("hal@example.org");
-        assertTrue(named.contains("invited to " + wiki.replace("http://", "") + ", a site of the project"), named);
+        assertTrue(named.contains("invited to wiki, a site of the project") && !named.contains("wiki.localhost"), named);
 
         cloud.command("project", "invite", "office", "ivy@example.org", "--landing", site("shop").origin() + "/");
         String unnamed = mails.awaitMailTo("ivy@example.org");

@@ -25,6 +25,7 @@ import io.lazuli.kernel.Blocking;
 import io.lazuli.security.identity.Audiences;
 import io.lazuli.security.identity.BrowserSignIn;
 import io.lazuli.security.identity.Principal;
+import io.lazuli.service.identity.DeploymentSites.Site;
 import io.lazuli.service.identity.LivingDeployments;
 import io.lazuli.service.projects.Project;
 import io.lazuli.service.projects.Projects;
@@ -106,10 +107,14 @@ public record Invitations(Credentials credentials, Mailer mailer, IssuerAddress 
         }
     }
 
-    /** It has no text that the inviter has typed, so nobody sends messages of their own in the cloud's name. */
+    /**
+     * It has no free text of the inviter, so nobody sends messages of their own in the cloud's name. It names the deployment and
+     * not its host, because a project can claim any host name, and mail programs would make that a link.
+     */
     private Mail mailOf(Invitation invitation, String url, String cloudName) {
-        Optional<String> site = sites.hostOf(invitation);
-        return new Mail(invitation.mail(), "An invitation to " + site.orElse(cloudName), String.join("\n\n",
+        Optional<String> site = sites.siteOf(invitation).map(Site::deployment);
+        String subject = "An invitation to " + site.map(name -> name + " at ").orElse("") + cloudName;
+        return new Mail(invitation.mail(), subject, String.join("\n\n",
                 summary(invitation, site) + " To accept, open this link:", url,
                 "There you create an account at " + cloudName + ", or sign in with one that you have. The link is for you"
                         + " alone, and works for " + LIFETIME_DAYS + " days.",
@@ -118,7 +123,7 @@ public record Invitations(Credentials credentials, Mailer mailer, IssuerAddress 
 
     /** Says who invites to what. A guest chooses the own display name, so that is not used. */
     public String summary(Invitation invitation) {
-        return summary(invitation, sites.hostOf(invitation));
+        return summary(invitation, sites.siteOf(invitation).map(site -> KnownSites.hostOf(site.url())));
     }
 
     private String summary(Invitation invitation, Optional<String> site) {
@@ -126,7 +131,7 @@ public record Invitations(Credentials credentials, Mailer mailer, IssuerAddress 
         return directory.find(User.class, invitation.inviterId())
                 .map(user -> user.displayName().isEmpty() || directory.isGuest(user.id()) ? user.name() : user.displayName())
                 .map(name -> name + " has invited you").orElse("You are invited") + " to "
-                + site.map(host -> host + ", a site of ").orElse("") + "the project “" + invitation.project() + "”.";
+                + site.map(name -> name + ", a site of ").orElse("") + "the project “" + invitation.project() + "”.";
     }
 
     /** An invitation that stands, or one that was accepted and still leads its user to the landing. */

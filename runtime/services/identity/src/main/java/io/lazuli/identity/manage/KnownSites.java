@@ -41,11 +41,11 @@ public record KnownSites(DeploymentSites deployments) {
                 && group.description().equals(UserApi.ownersGroupDescription(site.deployment(), site.project()));
     }
 
-    /** Returns the host that the invitation leads to, if a deployment of its project is served there. */
-    public Optional<String> hostOf(Invitation invitation) {
+    /** Returns the site that the invitation leads to, if that belongs to its project. */
+    public Optional<Site> siteOf(Invitation invitation) {
         String host = hostOf(invitation.homeUrl());
         return host.isEmpty() ? Optional.empty() : all().stream().filter(site -> site.project().equals(invitation.project()))
-                .map(site -> hostOf(site.url())).filter(host::equalsIgnoreCase).findAny();
+                .filter(site -> host.equalsIgnoreCase(hostOf(site.url()))).findFirst();
     }
 
     /** Returns the host with its port. */
