@@ -43,7 +43,6 @@ public final class BackgroundRecording {
     }
 
     /** Nodes start without archives too, so a failure is only noted. */
-    @SuppressWarnings("try") // The lock keeps a stop of the cloud from missing the new process.
     public void startIfNeeded(Consumer<String> note) {
         try {
             StartArchive archive = StartArchive.ofLauncher().orElse(null);
@@ -54,7 +53,8 @@ public final class BackgroundRecording {
                 note.accept("lazuli: too little memory is free to prepare fast starts; run 'lazuli prepare' while no cloud runs");
                 return;
             }
-            try (CloudDirectory.Lock ignored = cloud.lock()) {
+            // The lock keeps a stop of the cloud from missing the new process.
+            try (CloudDirectory.Lock _ = cloud.lock()) {
                 if (cloud.nodes().stream().anyMatch(node -> node.process().isPresent())
                         && start(List.of("/bin/sh", System.getProperty("lazuli.launcher"), "prepare"), archive)) {
                     note.accept("lazuli: preparing fast starts in the background (once); 'lazuli prepare' waits for that; log: "

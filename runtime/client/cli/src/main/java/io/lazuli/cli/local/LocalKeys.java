@@ -56,10 +56,9 @@ public record LocalKeys(CloudDirectory cloud) {
     }
 
     /** Gives all nodes a first key, or finishes an attempt that was interrupted. It returns the key's id. */
-    @SuppressWarnings("try") // the lock is only held
     public String create() {
         requireCloud();
-        try (CloudDirectory.Lock ignored = cloud.lock()) {
+        try (CloudDirectory.Lock _ = cloud.lock()) {
             Map<Path, List<MasterKey>> files = read(cloud.nodes());
             if (files.values().stream().noneMatch(List::isEmpty)) {
                 throw new CliException("the cloud in " + cloud.root() + " has a master key; 'lazuli key change' changes it");
@@ -70,10 +69,9 @@ public record LocalKeys(CloudDirectory cloud) {
     }
 
     /** Adds a key to the files of all nodes, and returns its id. One that already follows the key in use is taken instead. */
-    @SuppressWarnings("try") // the lock is only held
     public String add(String idInUse) {
         requireCloud();
-        try (CloudDirectory.Lock ignored = cloud.lock()) {
+        try (CloudDirectory.Lock _ = cloud.lock()) {
             Map<Path, List<MasterKey>> files = read(cloud.nodes());
             List<MasterKey> known = merged(files);
             Optional<MasterKey> waiting = files.values().stream()

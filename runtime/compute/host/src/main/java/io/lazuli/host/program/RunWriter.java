@@ -220,7 +220,7 @@ final class RunWriter implements VolumeWriter {
             Thread.sleep(POLL_MILLIS);
         }
         synchronized (this) {
-            try (PauseWatcher unused = watcher) {
+            try (PauseWatcher _ = watcher) {
                 watcher = null;
             }
         }

@@ -174,7 +174,7 @@ final class SessionProcess implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (SessionWatcher unused = watcher) {
+        try (SessionWatcher _ = watcher) {
             if (leader.isAlive()) {
                 leader.descendants().toList().reversed().forEach(ProcessHandle::destroyForcibly);
                 leader.toHandle().destroyForcibly();

@@ -50,10 +50,9 @@ final class AttributeScan {
         }
     }
 
-    @SuppressWarnings("try")
     private void readUnlocked(Descriptor parent, byte[] name, Inode inode) throws IOException {
         hasUnlockedFile |= inode.isFile();
-        try (Unlocked unused = Unlocked.ifNeeded(tree, parent, name, inode, Modes.OWNER_READ)) {
+        try (Unlocked _ = Unlocked.ifNeeded(tree, parent, name, inode, Modes.OWNER_READ)) {
             inode.hasTrustedAttributes = read(parent, name, inode);
         }
     }

@@ -32,7 +32,6 @@ final class Capture implements AutoCloseable {
         this.writers = writers;
     }
 
-    @SuppressWarnings("try")
     List<SnapshotRoot> run() throws IOException {
         // A snapshot after a stop may be the last on this node, so it does not rest on events.
         boolean walks = writers.pids().isEmpty();
@@ -46,7 +45,7 @@ final class Capture implements AutoCloseable {
             }
             estimatedBytes = Math.min(estimatedBytes + directory.estimateBytes(), Limits.MAX_LENGTH_BYTES);
         }
-        try (ProjectPermits.Permit unused = TransferLane.forCapture(project, estimatedBytes, directories.size())) {
+        try (ProjectPermits.Permit _ = TransferLane.forCapture(project, estimatedBytes, directories.size())) {
             return readAndStore();
         }
     }

@@ -61,7 +61,6 @@ final class Restore {
         this.spool = spool;
     }
 
-    @SuppressWarnings("try")
     static void run(Index index, PackStore store, SnapshotRoot root) throws IOException {
         Manifest manifest = Manifest.read(store, root);
         if (manifest.hasOwners()) {
@@ -74,7 +73,7 @@ final class Restore {
                 .map(Pack::name).collect(Collectors.toSet());
         long missingBytes = manifest.packs().values().stream().filter(pack -> !present.contains(pack.name()))
                 .mapToLong(Pack::liveBytes).sum();
-        try (ProjectPermits.Permit unused =
+        try (ProjectPermits.Permit _ =
                 TransferLane.forRestore(index.tree.project, TransferLane.bytesOf(missingBytes, root.entries()))) {
             run(index, store, root, manifest);
         } catch (Limits.ExceededException | Limits.CrowdedException e) {

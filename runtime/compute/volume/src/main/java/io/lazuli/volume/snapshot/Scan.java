@@ -89,7 +89,6 @@ final class Scan {
         enter(tree.owners.paths(), tree.path, tree.top, 0, visitor);
     }
 
-    @SuppressWarnings("try")
     private void enter(Descriptor parent, byte[] name, Directory directory, int depth, FileVisitor visitor) throws IOException {
         Set<byte[]> suspects = directory.takeSuspects();
         tree.postponed.remove(directory);
@@ -97,7 +96,7 @@ final class Scan {
             postpone(directory, !suspects.isEmpty());
             return;
         }
-        try (Unlocked unused = Unlocked.ifNeeded(tree, parent, name, directory, Modes.OWNER_LIST);
+        try (Unlocked _ = Unlocked.ifNeeded(tree, parent, name, directory, Modes.OWNER_LIST);
                 Descriptor opened = parent.openDirectory(name)) {
             if (!directory.is(opened.stat())) {
                 postpone(directory, true);

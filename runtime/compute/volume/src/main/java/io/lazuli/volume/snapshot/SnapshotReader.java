@@ -53,22 +53,20 @@ public final class SnapshotReader {
         return page;
     }
 
-    @SuppressWarnings("try")
     public void copyFile(String path, OutputStream out) throws IOException {
         StoredEntry file = resolve(path).filter(entry -> entry.type() == Modes.FILE)
                 .orElseThrow(() -> new NoSuchFileException(path, null, "the snapshot has no such file"));
         ContentStream stream = new ContentStream(source, new BlockFetcher(packs, manifest), out);
-        try (ProjectPermits.Permit unused = TransferLane.forClient(file.lengthBytes())) {
+        try (ProjectPermits.Permit _ = TransferLane.forClient(file.lengthBytes())) {
             stream.writeFile(file);
             stream.flush();
         }
     }
 
     /** Writes a POSIX tar of what a directory has, or of any other entry alone. The same snapshot gives the same bytes. */
-    @SuppressWarnings("try")
     public void writeTar(String path, OutputStream out) throws IOException {
         StoredEntry top = resolve(path).orElseThrow(() -> new NoSuchFileException(path, null, "the snapshot has no such entry"));
-        try (ProjectPermits.Permit unused = TransferLane.forClient(TransferLane.bytesOf(root.lengthBytes(), root.entries()))) {
+        try (ProjectPermits.Permit _ = TransferLane.forClient(TransferLane.bytesOf(root.lengthBytes(), root.entries()))) {
             new TarExport(source, new ContentStream(source, new BlockFetcher(packs, manifest), out)).write(top);
         }
     }
@@ -91,9 +89,8 @@ public final class SnapshotReader {
     }
 
     /** As {@link #verify}, for callers of which many may run at once. It takes turns with the node's restores. */
-    @SuppressWarnings("try")
     public void verifyInTurn(String project) throws IOException {
-        try (ProjectPermits.Permit unused =
+        try (ProjectPermits.Permit _ =
                 TransferLane.forRestore(project, TransferLane.bytesOf(root.lengthBytes(), root.entries()))) {
             verify();
         }

@@ -65,11 +65,10 @@ public final class TarImport {
      * @param project whose share of the heap holds the entries meanwhile
      * @throws IllegalArgumentException with a line for people, if the stream is no whole tar, leads outside, or passes a limit
      */
-    @SuppressWarnings("try")
     public static SnapshotRoot store(PackStore packs, Optional<SnapshotRoot> base, String path, InputStream tar, long maxBytes,
             boolean keepsOwners, FormatLevel level, Path spoolDirectory, String project) throws IOException {
         Optional<Manifest> manifest = base.isPresent() ? Optional.of(Manifest.read(packs, base.get())) : Optional.empty();
-        try (ProjectPermits.Permit unused = TransferLane.forClient(maxBytes);
+        try (ProjectPermits.Permit _ = TransferLane.forClient(maxBytes);
                 PackWriter writer = new PackWriter(packs, manifest, Optional.empty(), Tuning.DEFAULT);
                 HeapShare heap = new HeapShare(project);
                 AttributeSpool spool = new AttributeSpool(spoolDirectory)) {
