@@ -64,7 +64,7 @@ final class CsvRecords {
             if (e.getCause() instanceof CliException ours) {
                 throw ours;
             }
-            throw String.valueOf(e.getCause()).contains("after closing quote") ? new CliException("line " + rows.line()
+            throw e.getMessage().contains("after closing quote") ? new CliException("line " + rows.line()
                     + " has text behind a closing quote; double the quotes within a cell, or give --quote none") : rows.tooLong();
         }
     }

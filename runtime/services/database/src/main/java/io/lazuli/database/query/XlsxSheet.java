@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.dhatim.fastexcel.RichText;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
@@ -143,7 +142,7 @@ final class XlsxSheet implements Sheet {
         return true;
     }
 
-    /** Shared strings would stay in memory. Of the inline ones only rich text keeps the spaces at its ends. */
+    /** Shared strings would stay in memory. */
     private void text(int column, String value) {
         String kept = value;
         if (value.length() > MAX_CELL_CHARS) {
@@ -152,10 +151,6 @@ final class XlsxSheet implements Sheet {
             shortened = true;
         }
         String escaped = TO_ESCAPE.matcher(kept).replaceAll(found -> "_x%04X_".formatted((int) found.group().charAt(0)));
-        if (escaped.equals(escaped.strip())) {
-            sheet.inlineString(row, column, escaped);
-        } else {
-            sheet.inlineString(row, column, RichText.builder().run(escaped).end().build());
-        }
+        sheet.inlineString(row, column, escaped);
     }
 }

@@ -110,7 +110,7 @@ class SheetsTest {
     @Test
     void xlsxKeepsTextsAsTheyAre() throws Exception {
         assertEquals(List.of("inlineStr:=1+1", "inlineStr:", "inlineStr:a_x0001_<&\r\n😀", "inlineStr:_x005F_x0041_",
-                        "inlineStr, preserve: 007 "),
+                        "inlineStr: 007 "),
                 cells(TEXT, "=1+1", null, "", "a\1<&\r\n😀", "_x0041_", " 007 "));
     }
 
@@ -157,7 +157,8 @@ class SheetsTest {
                 boolean preserves = cell.getElementsByTagName("t").item(0) instanceof Element text
                         && text.hasAttribute("xml:space");
                 assertFalse(cell.getElementsByTagName("f").getLength() > 0);
-                cells.add(cell.getAttribute("t") + (preserves ? ", preserve:" : ":") + cell.getTextContent());
+                assertEquals(cell.getAttribute("t").equals("inlineStr"), preserves, "a text keeps its spaces");
+                cells.add(cell.getAttribute("t") + ":" + cell.getTextContent());
             }
             return cells;
         }
