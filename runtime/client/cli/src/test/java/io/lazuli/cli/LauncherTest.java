@@ -247,8 +247,8 @@ class LauncherTest {
             ownSharing.put("LAZULI_NODE_OPTS", "-Dx=y " + heap);
             assertEquals(heap.equals("-Xms1g"), run(launcher, ownSharing, "node").output().contains("AOTCache"), heap);
         }
-        jdk("asked", "25");
-        assertTrue(run(launcher, environment, "node").output().contains("SharedArchiveFile=" + archive), "an older JDK");
+        Files.delete(cache);
+        assertTrue(run(launcher, environment, "node").output().contains("SharedArchiveFile=" + archive), "without a cache");
 
         Files.writeString(built, "second");
         assertFalse(run(launcher, environment, "node").output().contains(archive.getParent().toString()));
