@@ -16,7 +16,7 @@ final class InstanceChoice {
     private InstanceChoice() {}
 
     /**
-     * Fails unless there is exactly one.
+     * Fails unless there is exactly one, and no other role is meant to have any.
      *
      * @param role null for all
      * @param instances of the deployment. One is listed twice while it is updated or moved
@@ -38,6 +38,13 @@ final class InstanceChoice {
                     : given + " has no instance now; 'lazuli run -i " + name + "/"
                             + (roles.size() == 1 ? roles.getFirst().name() : "ROLE") + " -- COMMAND' needs none");
         }
-        return found.getFirst();
+        InstanceAddress only = found.getFirst();
+        // A role that is scaled to zero or waits for a node may be the one that the user means.
+        roles.stream().filter(other -> !other.name().equals(only.role()) && (other.instances() > 0 || other.scaling() != null))
+                .findFirst().ifPresent(absent -> {
+                    throw new CliException(name + "/" + absent.name() + " has no instance now; if you mean the one that runs,"
+                            + " name " + name + "/" + only.role());
+                });
+        return only;
     }
 }
