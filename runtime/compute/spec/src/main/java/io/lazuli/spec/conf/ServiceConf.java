@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.kernel.config.Spelling;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.ServiceConfText;
 import io.lazuli.packing.image.ImageLock;
@@ -230,7 +231,9 @@ public final class ServiceConf {
         TreeSet<String> unknown = new TreeSet<>(object.keySet());
         unknown.removeAll(known);
         if (!unknown.isEmpty()) {
-            throw invalid("unknown key '" + unknown.first() + "' " + where + "; known are " + String.join(", ", new TreeSet<>(known)));
+            Optional<String> meant = Spelling.nearest(unknown.first(), known);
+            throw invalid("unknown key '" + unknown.first() + "' " + where
+                    + (meant.isPresent() ? Spelling.hint(meant) : "; known are " + String.join(", ", new TreeSet<>(known))));
         }
     }
 
