@@ -13,6 +13,7 @@ import io.lazuli.kernel.config.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -21,6 +22,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Tells why a command failed. It writes to standard error, with {@code --json} too: standard output has only results. */
 final class Failure {
+
+    /** With these, Heroku and Fly name an application. */
+    private static final Set<String> APP_OPTIONS = Set.of("-a", "--app");
 
     private final Console console;
     private final boolean json;
@@ -86,8 +90,13 @@ final class Failure {
             return message;
         }
         String word = unmatched.getUnmatched().getFirst();
-        return unmatched.isUnknownOption() ? message + Spelling.hint(nearestOption(word.split("=", 2)[0], command))
-                : "unknown command or argument '" + word + "'" + Spelling.hint(nearestCommand(word, command));
+        if (!unmatched.isUnknownOption()) {
+            return "unknown command or argument '" + word + "'" + Spelling.hint(nearestCommand(word, command));
+        }
+        String option = word.split("=", 2)[0];
+        boolean takesName = command.positionalParameters().stream().anyMatch(named -> named.paramLabel().startsWith("NAME"));
+        return message + (takesName && APP_OPTIONS.contains(option) ? "; write the name without " + option
+                : Spelling.hint(nearestOption(option, command)));
     }
 
     private static Optional<String> nearestOption(String word, CommandSpec command) {

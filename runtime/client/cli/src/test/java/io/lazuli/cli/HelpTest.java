@@ -210,6 +210,7 @@ class HelpTest {
         assertTrue(lazuli("delpoy").err().contains("did you mean 'deploy'?"));
         assertTrue(lazuli("volume restroe --help").err().contains("did you mean 'restore'?"));
         assertTrue(lazuli("config list --revael").err().contains("did you mean '--reveal'?"));
+        assertTrue(lazuli("logs -a shop").err().contains("'-a'; write the name without -a"));
         assertTrue(lazuli("queue").err().startsWith("lazuli: 'queue' needs a command: list, create, "));
         assertTrue(lazuli("node").err().startsWith("lazuli: 'node' needs --config FILE, or a command: invite, "));
     }

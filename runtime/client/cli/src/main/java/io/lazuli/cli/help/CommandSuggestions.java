@@ -44,7 +44,7 @@ public final class CommandSuggestions {
             Map.entry("send, enqueue", "lazuli queue put QUEUE TEXT"),
             Map.entry("nodes, node:list, node:ls, get:nodes, machines, machine:list, cluster:*, health", "lazuli status"),
             Map.entry("node:add, node:join, machine:add", "lazuli node invite"),
-            Map.entry("machine:*", "lazuli help node"),
+            Map.entry("machine:*, node:start, node:stop", "lazuli help node"),
             Map.entry("auth:login, signin", "lazuli login"),
             Map.entry("dashboard, ui", "lazuli console"),
             Map.entry("version", "lazuli --version"),

@@ -80,7 +80,8 @@ public final class UpCommand extends CloudCommand {
         CloudDirectory cloud = directoryOnly();
         options().installed().filter(InstalledNode::isOwn).ifPresent(node -> {
             throw new CliException("this machine has a node in " + node.directory() + ", which 'lazuli up' does not start;"
-                    + " for a second cloud, name another directory with --data");
+                    + " start it as a service, such as with 'sudo systemctl start lazuli', or name another directory with --data"
+                    + " for a second cloud");
         });
         if (keepsPublicKey && !secure) {
             throw new CliException(SecureCommand.KEEP_KEY + " needs --secure");

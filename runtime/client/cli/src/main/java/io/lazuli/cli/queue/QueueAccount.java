@@ -5,6 +5,7 @@ import io.lazuli.cli.admin.Reply;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.storage.QueueApi;
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
 import java.util.List;
 import picocli.CommandLine.Option;
 
@@ -39,7 +40,17 @@ final class QueueAccount {
     }
 
     Reply<QueueApi.Messages> peek(AdminClient admin, String queue, int count) {
-        return admin.ask(at(QueueApi.PEEK), new QueueApi.Oldest(account, queue, count));
+        return ask(admin, queue, QueueApi.PEEK, new QueueApi.Oldest(account, queue, count));
+    }
+
+    /** Sends a request about the queue. The cloud's answer for a missing queue does not name it, so this does. */
+    <Q extends Record, R> Reply<R> ask(AdminClient admin, String queue, Endpoint<Q, R> endpoint, Q request) {
+        try {
+            return admin.ask(at(endpoint), request);
+        } catch (AdminException e) {
+            throw !e.code().equals("QueueNotFound") ? e : e.withMessage("there is no queue '" + queue + "'; see 'lazuli queue list"
+                    + option() + "', or make it with 'lazuli queue create " + queue + option() + "'");
+        }
     }
 
     /** What a suggested command needs to mean the same account. */

@@ -104,7 +104,7 @@ public final class QueueCommand {
 
         @Override
         public Integer call() {
-            Reply<QueueApi.MessageId> answer = account.in(admin()).ask(account.at(QueueApi.PUT),
+            Reply<QueueApi.MessageId> answer = account.ask(account.in(admin()), queue, QueueApi.PUT,
                     new QueueApi.Put(account.name(), queue, new QueueApi.NewMessage(text.equals("-") ? standardInput() : text)));
             if (json) {
                 printJson(answer);
@@ -160,7 +160,7 @@ public final class QueueCommand {
         public Integer call() {
             QueueApi.Receive request =
                     new QueueApi.Receive(account.name(), queue, count, (long) visibilityTimeoutSeconds, delete);
-            printMessages(this, account.in(admin()).ask(account.at(QueueApi.RECEIVE), request), json);
+            printMessages(this, account.ask(account.in(admin()), queue, QueueApi.RECEIVE, request), json);
             return 0;
         }
     }

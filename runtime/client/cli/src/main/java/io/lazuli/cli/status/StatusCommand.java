@@ -250,10 +250,14 @@ public final class StatusCommand extends CloudCommand {
             node.warnings().forEach(warning -> console().print("Warning: " + withNode(warning, node.id())));
         }
         status.problems().forEach(problem -> console().print("Problem: " + problem));
+        boolean production = "production".equals(status.mode());
+        if (production && !status.problems().isEmpty() && status.nodes().stream().anyMatch(node -> node.state().equals("down"))) {
+            console().print("To start a node of 'init' or 'join', run 'sudo systemctl start lazuli' on its machine.");
+        }
         if (status.groups().isEmpty()) {
             return;
         }
-        if ("production".equals(status.mode()) && status.problems().isEmpty()
+        if (production && status.problems().isEmpty()
                 && status.groups().stream().anyMatch(group -> group.replicas().size() < MIN_COPIES_TO_SURVIVE)) {
             console().print("With fewer than three storage nodes, the cloud stops when one of them fails.");
         }

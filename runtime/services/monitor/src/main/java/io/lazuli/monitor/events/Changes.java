@@ -96,7 +96,7 @@ final class Changes {
         if (is.presence() == Presence.LOST) {
             add(ERROR, Kind.NODE, "lost", id, "Node " + id + " was lost: it stopped answering");
         } else if (is.presence() == Presence.LEFT) {
-            add(INFO, Kind.NODE, "left", id, "Node " + id + " left the cloud");
+            add(INFO, Kind.NODE, "left", id, "Node " + id + " was shut down");
         } else if (was == null) {
             addAt(is.startedAtMillis(), INFO, Kind.NODE, "joined", id, "Node " + id + " joined the cloud");
         } else if (was.startedAtMillis() != is.startedAtMillis()) {
