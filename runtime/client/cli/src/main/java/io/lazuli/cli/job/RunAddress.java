@@ -18,7 +18,8 @@ record RunAddress(String deployment, String role, int number) {
     static RunAddress parse(String text) {
         Matcher parts = FORM.matcher(text);
         if (!text.isEmpty() && !text.contains("/")) {
-            throw new CliException("'" + text + "' lacks a role; write " + text + "/ROLE, with one of 'lazuli info " + text + "'");
+            throw new CliException("'" + text + "' lacks a role; write " + text + "/ROLE. 'lazuli info " + text
+                    + "' lists the roles.");
         }
         if (!parts.matches()) {
             throw new CliException("'" + text + "' should name a job as in shop/report, or a run as in shop/report/7");

@@ -19,7 +19,8 @@ import picocli.CommandLine.Spec;
     DrainNodeCommand.class, ResumeNodeCommand.class, RemoveNodeCommand.class, ReplaceNodeCommand.class,
     RolloutCommand.class, RestartNodeCommand.class}, description = {
     "Manages the nodes of a running cloud, or with --config runs one node in this terminal.",
-    "On a machine of 'init' or 'join', 'sudo systemctl stop lazuli' stops the node, and 'sudo systemctl start lazuli' starts it."})
+    "On a machine of 'init' or 'join', 'sudo systemctl stop lazuli' stops the node,",
+    "and 'sudo systemctl start lazuli' starts it."})
 public final class NodeCommand extends CloudCommand {
 
     @Mixin

@@ -48,8 +48,11 @@ final class QueueAccount {
         try {
             return admin.ask(at(endpoint), request);
         } catch (AdminException e) {
-            throw !e.code().equals("QueueNotFound") ? e : e.withMessage("there is no queue '" + queue + "'; see 'lazuli queue list"
-                    + option() + "', or make it with 'lazuli queue create " + queue + option() + "'");
+            if (!e.code().equals("QueueNotFound")) {
+                throw e;
+            }
+            throw e.withMessage("there is no queue '" + queue + "'; see 'lazuli queue list" + option()
+                    + "', or make it with 'lazuli queue create " + queue + option() + "'");
         }
     }
 
