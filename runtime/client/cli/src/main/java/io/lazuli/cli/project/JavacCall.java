@@ -32,8 +32,9 @@ record JavacCall(List<Path> libraries, List<String> options) {
     /** Maven's log joins the arguments with blanks, which paths may have too. */
     private static final Pattern LINE = Pattern.compile("-d (?<project>.+)/target/classes"
             + " -classpath \\k<project>/target/classes:(?<libraries>.*)"
-            + " -sourcepath \\k<project>/src/main/java:(?<generated>\\k<project>/target/generated-sources/annotations):"
-            + " -s \\k<generated> (?<options>.*)");
+            // Newer versions of the compiler's plug-in leave the generated sources out of this path.
+            + " -sourcepath \\k<project>/src/main/java:(\\k<project>/target/generated-sources/annotations:)?"
+            + " -s \\k<project>/target/generated-sources/annotations (?<options>.*)");
     /** Maven adds the last one only for the javac of its own JVM. The encoding must be named, since JVMs' defaults may differ. */
     private static final Pattern KNOWN_OPTIONS = Pattern.compile("(?=.*-encoding )"
             + "((-g(:\\S+)?|-parameters|-nowarn|-deprecation|-Xlint\\S*|(--release|-source|-target|-encoding) \\S+) )*"

@@ -68,6 +68,8 @@ class QuickBuildTest {
     void onlyAKnownCallOfTheCompilerIsRepeated() throws Exception {
         assertEquals(new JavacCall(List.of(Path.of("/c d/e.jar")), List.of(OPTIONS.split(" "))),
                 JavacCall.parse(PATHS + OPTIONS));
+        assertEquals(JavacCall.parse(PATHS + OPTIONS),
+                JavacCall.parse(PATHS.replace(":/a b/target/generated-sources/annotations:", ":") + OPTIONS));
         assertNeedsMaven("-proc:full", () -> JavacCall.parse(PATHS + "-proc:full " + OPTIONS));
         assertNeedsMaven("options", () -> JavacCall.parse(PATHS + "-g -encoding UTF-8"));
         assertNeedsMaven("paths", () -> JavacCall.parse(PATHS.replace("java:", "java:/more:") + OPTIONS));
