@@ -163,6 +163,8 @@ class HelpTest {
             config set A=1              | lazuli set NAME KEY=VALUE
             --project a ps:scale web=2  | lazuli scale NAME ROLE=N
             PS:Scale web=2              | lazuli scale NAME ROLE=N
+            jobs run shop/report        | lazuli run NAME/ROLE
+            volume create data          | lazuli deploy FOLDER --volume PATH
             volume ls                   | lazuli volume list
             volumes:list                | lazuli volume list
             queue send orders one       | lazuli queue put

@@ -39,6 +39,8 @@ public final class CommandSuggestions {
             Map.entry("ssh:*, shell, bash, enter, attach, ps:exec", "lazuli exec -i NAME -- sh"),
             Map.entry("port-forward, proxy, tunnel, ps:forward", "lazuli connect NAME/ROLE PORT"),
             Map.entry("cron:*, cronjob:*, crontab, schedule, scheduler", "lazuli help jobs"),
+            Map.entry("jobs:run, jobs:start, job:run, cron:run", "lazuli run NAME/ROLE"),
+            Map.entry("volume:create, volume:add, volumes:create", "lazuli deploy FOLDER --volume PATH"),
             Map.entry("db:*, pg:*, postgres:*, psql, sql, addons:*", "lazuli help database"),
             Map.entry("storage:*, mount, snapshot:*, snapshots:*", "lazuli help volume"),
             Map.entry("send, enqueue", "lazuli queue put QUEUE TEXT"),

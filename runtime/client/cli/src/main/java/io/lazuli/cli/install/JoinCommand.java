@@ -61,7 +61,7 @@ public final class JoinCommand extends NewNodeCommand {
                             + layout.command("rebalance") + "'.\n" : "")
                     + (storageNodes < COPIES ? "The cloud survives the loss of a machine only with three storage nodes. '"
                             + layout.command("node invite") + "' admits the next."
-                            : "The data have all their copies when '" + layout.command("status") + "' shows no Problem."));
+                            : "'" + layout.command("status") + "' shows when the data have all their copies."));
         }
     }
 

@@ -17,12 +17,9 @@ record RunAddress(String deployment, String role, int number) {
 
     static RunAddress parse(String text) {
         Matcher parts = FORM.matcher(text);
-        if (!text.isEmpty() && !text.contains("/")) {
-            throw new CliException("'" + text + "' lacks a role; write " + text + "/ROLE. 'lazuli info " + text
-                    + "' lists the roles.");
-        }
         if (!parts.matches()) {
-            throw new CliException("'" + text + "' should name a job as in shop/report, or a run as in shop/report/7");
+            throw new CliException("'" + text + "' should name a job as DEPLOYMENT/ROLE, such as shop/report, or a run as"
+                    + " in shop/report/7; 'lazuli jobs' lists them");
         }
         return new RunAddress(parts.group(1), parts.group(2), parts.group(3) == null ? 0 : Integer.parseInt(parts.group(3)));
     }

@@ -118,9 +118,11 @@ public final class AppsCommand extends CloudCommand {
             console().print("");
             remarks.stream().limit(MAX_TROUBLES_SHOWN)
                     .forEach(remark -> console().print("Trouble: " + Words.oneLine(remark.problem())));
+            List<String> commands = remarks.stream().limit(MAX_TROUBLES_SHOWN)
+                    .map(remark -> remark.deployment() == null ? "'lazuli status'" : "'lazuli info " + remark.deployment() + "'")
+                    .distinct().toList();
             console().print((remarks.size() > MAX_TROUBLES_SHOWN ? "There are " + remarks.size() + " in all. " : "")
-                    + (remarks.getFirst().deployment() == null ? "'lazuli status'"
-                            : "'lazuli info " + remarks.getFirst().deployment() + "'") + " tells why.");
+                    + String.join(" and ", commands) + (commands.size() == 1 ? " tells why." : " tell why."));
         }
         listing.unchecked().forEach(part -> console().note("lazuli: warning: " + part));
     }

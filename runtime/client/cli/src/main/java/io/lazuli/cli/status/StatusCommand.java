@@ -41,7 +41,6 @@ import picocli.CommandLine.Option;
 public final class StatusCommand extends CloudCommand {
 
     private static final int MAX_TROUBLES_SHOWN = 10;
-    private static final int MIN_COPIES_TO_SURVIVE = 3;
     private static final int MAX_RULES_SHOWN = 20;
     private static final Duration TROUBLES_TIMEOUT = Duration.ofSeconds(5);
 
@@ -252,14 +251,14 @@ public final class StatusCommand extends CloudCommand {
         status.problems().forEach(problem -> console().print("Problem: " + problem));
         boolean production = "production".equals(status.mode());
         if (production && !status.problems().isEmpty() && status.nodes().stream().anyMatch(node -> node.state().equals("down"))) {
-            console().print("To start a node of 'init' or 'join', run 'sudo systemctl start lazuli' on its machine.");
+            console().print("To start a node of 'init' or 'join', run 'sudo systemctl start lazuli' on its machine."
+                    + " It shows as down for some more seconds.");
         }
         if (status.groups().isEmpty()) {
             return;
         }
-        if (production && status.problems().isEmpty()
-                && status.groups().stream().anyMatch(group -> group.replicas().size() < MIN_COPIES_TO_SURVIVE)) {
-            console().print("With fewer than three storage nodes, the cloud stops when one of them fails.");
+        if (production && status.problems().isEmpty()) {
+            RedundancyText.of(status).ifPresent(console()::print);
         }
         Table groups = new Table("GROUP", "LEADER", "TERM", "APPLIED", "REPLICAS (entries behind)");
         for (StatusApi.Group group : status.groups()) {
