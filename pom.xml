@@ -307,6 +307,23 @@
           <configuration><version>[25,)</version></configuration>
         </execution></executions>
       </plugin>
+      <!-- The launcher would find the jars that an earlier build has copied, of versions that are no longer used. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId>
+        <executions><execution>
+          <id>delete-copied-libraries</id>
+          <phase>prepare-package</phase>
+          <goals><goal>clean</goal></goals>
+          <configuration>
+            <excludeDefaultDirectories>true</excludeDefaultDirectories>
+            <filesets><fileset>
+              <directory>${project.build.directory}</directory>
+              <includes><include>*lib/*.jar</include><include>lazuli/*lib/*.jar</include></includes>
+              <excludes><exclude>*lib/lazuli-*-${project.version}.jar</exclude><exclude>lazuli/*lib/lazuli-*-${project.version}.jar</exclude></excludes>
+            </fileset></filesets>
+          </configuration>
+        </execution></executions>
+      </plugin>
       <!-- Maven 3 would install poms with the variable in their version, which no other build can read. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId><version>1.8.0</version>

@@ -122,7 +122,6 @@
               <copy file="${root}/samples/cart/target/cart.jar" todir="${lazuli.distribution}/samples" preservelastmodified="true"/>
               <copy file="${root}/samples/order/target/order.jar" todir="${lazuli.distribution}/samples" preservelastmodified="true"/>
               <copy file="${root}/samples/soap/target/soap.war" todir="${lazuli.distribution}/samples" preservelastmodified="true"/>
-              <delete><fileset dir="${root}/runtime/compute" includes="servlet-*/target/lib/lazuli-*.jar" excludes="**/*-${project.version}.jar"/></delete>
               <sync todir="${lazuli.distribution}/servlet/javax"><fileset dir="${root}/runtime/compute/servlet-javax/target/lib"/></sync>
               <sync todir="${lazuli.distribution}/servlet/jakarta"><fileset dir="${root}/runtime/compute/servlet-jakarta/target/lib"/></sync>
               <copy todir="${lazuli.distribution}/feeder-lib" preservelastmodified="true"><fileset dir="${sample}/feeder-lib"/></copy>
@@ -153,8 +152,6 @@
               <exec executable="sh" output="${lazuli.distribution}/build.properties" logError="true" failonerror="true">
                 <arg file="${root}/runtime/dist/describe-build"/><arg value="${project.version}"/>
               </exec>
-              <!-- The launcher would find the jars of an earlier build with another version. -->
-              <delete><fileset dir="${lazuli.distribution}/lib" includes="lazuli-*.jar" excludes="*-${project.version}.jar"/></delete>
               <touch file="${lazuli.distribution}/built"/>
             </target>
           </configuration>
