@@ -25,7 +25,7 @@
     <dependency><groupId>com.yubico</groupId><artifactId>yubico-util</artifactId><version>2.9.0</version><scope>runtime</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>com.upokecenter</groupId><artifactId>cbor</artifactId><version>4.5.6</version><scope>runtime</scope></dependency>
-    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.8.0-jre</version><scope>runtime</scope>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><scope>runtime</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>com.google.guava</groupId><artifactId>failureaccess</artifactId><version>1.0.3</version><scope>runtime</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-cbor</artifactId><scope>runtime</scope></dependency>
