@@ -71,7 +71,7 @@ record FolderTraits(boolean executableBit, boolean changeTime, boolean birthTime
         Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
         if (changed.isAfter(before) && changed.isBefore(limit)) {
             records.set(Fact.HAS_CHANGE_TIME, "");
-            // Where it knows no birth time, Java gives the mtime. Some releases of 21 and 22 give the year 1970.
+            // Where it knows no birth time, Java gives the mtime. The year 1970 is no birth time either.
             if (born.isAfter(Instant.EPOCH) && born.isBefore(limit)) {
                 records.set(Fact.HAS_BIRTH_TIME, "");
             }

@@ -40,7 +40,7 @@ final class JvmRules {
     private static void jdk(String node, String whose, JvmFacts jvm, long nowMillis, Diagnosis diagnosis) {
         diagnosis.checked(Check.JDK, whose + ": " + jvm.version());
         String runs = whose + " has JDK " + jvm.version();
-        String remedy = "install the newest update of a JDK with long-term support, such as 21 or 25, and restart the node";
+        String remedy = "install the newest update of a JDK with long-term support, such as 25, and restart the node";
         String yearAgo = LocalDate.ofInstant(Instant.ofEpochMilli(nowMillis), ZoneOffset.UTC).minusYears(1).toString();
         if (jvm.version().contains("-ea")) {
             diagnosis.add(WARNING, Check.JDK, node, runs + ", an early-access build", "it may crash or compute wrongly", remedy);

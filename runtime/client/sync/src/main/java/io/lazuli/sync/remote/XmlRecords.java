@@ -37,7 +37,7 @@ final class XmlRecords {
     static Entry read(byte[] body, String rootName, BiConsumer<String, Entry> handler) throws IOException {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-        // From Java 24 on, a document may otherwise have only 100,000 escapes such as "&amp;".
+        // A document may otherwise have only 100,000 escapes such as "&amp;".
         factory.setProperty("jdk.xml.totalEntitySizeLimit", 0);
         factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", 0);
         try {
