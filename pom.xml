@@ -320,7 +320,7 @@
             <excludeDefaultDirectories>true</excludeDefaultDirectories>
             <filesets><fileset>
               <directory>${project.build.directory}</directory>
-              <includes><include>*lib/*.jar</include><include>lazuli/*lib/*.jar</include></includes>
+              <includes><include>*lib/*.jar</include><include>lazuli/*lib/*.jar</include><include>war-libraries/*/*.jar</include></includes>
               <excludes><exclude>*lib/lazuli-*-${project.version}.jar</exclude><exclude>lazuli/*lib/lazuli-*-${project.version}.jar</exclude></excludes>
             </fileset></filesets>
           </configuration>
