@@ -152,6 +152,8 @@ class OwnNetworkIT {
                     echo $opened; [ "$opened" = 400 ] || break
                   done &
                 done; wait""", GATEWAY).lines().mapToInt(Integer::parseInt).sum();
+        // A refused flow counts for a moment, so senders at the same time can all stop just below the limit.
+        opened += Integer.parseInt(machine.inside(A, "open_flows", "400"));
         assertEquals(GUARANTEED_FLOWS + 8_192, opened, 100, "the kernel's count may miss a few");
         assertEquals(STAND_IN, machine.inside("one-flood", "ask_first_flow"));
         machine.lazuli("rm flood");
