@@ -115,10 +115,17 @@ class ShellIT {
                 + " input on\nreported\nleft\n", shell("echo left | { \"$@\" run shop/report; cat; }"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"shop", "shop/app"})
+    void execFindsTheOnlyInstance(String name) throws IOException {
+        assertEquals("written\n", shell("\"$@\" exec " + name + " -- ls written"));
+    }
+
     @Test
     void mistakesAreNamed() throws IOException {
-        Map.of("exec shop/app -- sh", "shop/app/0", "exec shop/app/5 -- sh", "no instance", "run -i shop/none sh", "no role",
-                RUN, "command is missing", RUN + " -d sh", "--detach", EXEC + " ls -l", "Write --")
+        Map.of("exec shop/report -- true", "run -i shop/report", "exec shop/app/5 -- sh", "no instance",
+                "run -i shop/none sh", "no role", RUN, "command is missing", RUN + " -d sh", "--detach",
+                EXEC + " ls -l", "Write --")
                 .forEach((line, words) -> assertHas(words, cloud.run(line.split(" ", -1)).error()));
         assertHas("absent-program", shell("\"$@\" " + RUN + " absent-program"));
     }
