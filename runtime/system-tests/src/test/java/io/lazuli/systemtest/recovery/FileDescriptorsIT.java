@@ -80,7 +80,9 @@ class FileDescriptorsIT {
             }
             String log = log(cloud);
             assertTrue(log.contains("too few file descriptors for more clients"), log);
-            assertFalse(log.substring(logged).contains("Too many open files"), log);
+            // The end of a warning of the first shortage may be logged late, and repeats its text.
+            assertTrue(log.substring(logged).lines().filter(line -> !line.contains("no longer so: "))
+                    .noneMatch(line -> line.contains("Too many open files")), log);
             List.of("sick", "damaged", "failing", "lacks the").forEach(word -> assertFalse(log.contains(word), log));
             cloud.deleteLogs();
         }
