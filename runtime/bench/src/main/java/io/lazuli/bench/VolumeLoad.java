@@ -208,7 +208,7 @@ final class VolumeLoad {
     /** It deletes the one before, because the number of those made by hand is limited. */
     private VolumeApi.Summary snapshot() throws IOException, InterruptedException {
         String id = UUID.randomUUID().toString();
-        admin.call(VolumeApi.ORDER, new VolumeApi.PlaceOrder(NAME, "web", 0, "data", id, null, ""));
+        admin.call(VolumeApi.ORDER, new VolumeApi.PlaceOrder(NAME, "web", 0, "data", id, null, "", null));
         VolumeApi.Detail done = await(detail -> detail.snapshots().stream().anyMatch(one -> id.equals(one.requestId())));
         done.snapshots().stream().filter(one -> one.cause().equals("manual") && !id.equals(one.requestId())).forEach(
                 old -> admin.call(VolumeApi.DELETE_SNAPSHOT, new VolumeApi.OfSnapshot(NAME, "web", 0, "data", old.number())));

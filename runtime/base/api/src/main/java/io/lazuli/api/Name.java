@@ -1,10 +1,14 @@
 package io.lazuli.api;
 
+import io.lazuli.api.volume.VolumeApi;
+
 /** The kinds of names in requests, with their rules. */
 public enum Name {
     DEPLOYMENT("a deployment", Name.LABEL, Name.LABEL_RULE),
     PROJECT("a project", Name.LABEL, Name.LABEL_RULE),
     ROLE("a role", Name.LABEL, Name.LABEL_RULE),
+    /** The role in the address of a volume. */
+    VOLUME_ROLE("a role", VolumeApi.SHARED_ROLE + "|" + Name.LABEL, Name.LABEL_RULE),
     VOLUME("a volume", Name.LABEL, Name.LABEL_RULE),
     REQUEST("a request", "[A-Za-z0-9_-]{1,64}", "1 to 64 characters: letters, digits, _ and -"),
     ACCOUNT("an account", "[a-z0-9]{3,24}", "3 to 24 characters: a-z and 0-9"),

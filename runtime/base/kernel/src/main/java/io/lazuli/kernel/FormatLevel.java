@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 34);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 35);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -141,6 +141,9 @@ public final class FormatLevel {
 
     /** From here on a cloud may have receivers of alerts and a schedule of backups, and nodes tell their vitals. */
     public static final int ALERTS = 34;
+
+    /** From here on roles may share volumes, and may mount them read-only. */
+    public static final int SHARED_VOLUMES = 35;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 

@@ -468,7 +468,7 @@ final class ClusterUpdateService implements UpdateService {
         return ImageAccess.imagesOf(checked.roles().stream().map(RoleSpec::options));
     }
 
-    /** A rollback is never held up. */
+    /** A rollback is held up only if it would hide the files of a volume. */
     CompletionStage<List<String>> preflight(
             DeploymentState state, Cause cause, DeployablePackage checked, Change change) {
         if (cause == Cause.STAGE) {
@@ -479,9 +479,12 @@ final class ClusterUpdateService implements UpdateService {
                 : ProcfileCounts.warnings(state.name(), state.latest().spec(), checked.spec());
         List<String> overridden = IneffectiveSettings.overridden(checked.roles(), change);
         Optional<VersionSpec> running = state.phase() == Phase.ACTIVE ? Optional.of(state.current().spec()) : Optional.empty();
-        return cause == Cause.ROLLBACK ? CompletableFuture.completedStage(paused)
+        return cause == Cause.ROLLBACK
+                ? volumes.check(state, checked, true)
+                        .thenApply(warnings -> Stream.concat(warnings.stream(), paused.stream()).toList())
                 : actors.preflight().check(checked.spec(), running, () -> actors.hasSandbox(state))
-                        .thenCombine(volumes.checkSizes(state, checked.roles()), (warnings, fit) -> warnings)
+                        .thenCombine(volumes.check(state, checked, false),
+                                (warnings, ofVolumes) -> Stream.concat(warnings.stream(), ofVolumes.stream()).toList())
                         .thenCombine(volumePaths.check(state, checked, change),
                                 (warnings, ofPaths) -> Stream.concat(warnings.stream(), ofPaths.stream()).toList())
                         .thenCombine(actors.networkWarnings(state, checked.roles()),

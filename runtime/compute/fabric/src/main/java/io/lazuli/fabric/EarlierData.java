@@ -75,7 +75,8 @@ record EarlierData(DeploymentState state, List<Volume> volumes) {
         if (state.stopped()) {
             throw refused("data returns when an instance starts, but '" + state.name() + "' is stopped");
         }
-        target.stream().filter(role -> !role.ownVolumes().isEmpty())
+        boolean groupRuns = target.stream().anyMatch(role -> role.inGroup() && role.instances() > 0);
+        target.stream().filter(role -> role.ownVolumes().stream().anyMatch(mount -> !mount.shared() || !groupRuns))
                 .filter(role -> role.instances() == 0 || (role.scaleRule().isSet() && state.autoscaling().held()))
                 .findFirst().ifPresent(role -> {
                     throw refused("data returns when an instance starts, but role '" + role.name() + "' has none");

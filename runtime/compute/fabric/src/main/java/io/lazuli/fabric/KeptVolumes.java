@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
-/** The keys by which a rollback keeps the volumes, and the larger sizes, that its target lacks. Pure. */
+/** The keys by which a rollback keeps the volumes, the sharing and the larger sizes that its target lacks. Pure. */
 final class KeptVolumes {
 
     private final Map<String, Map<String, String>> keys = new TreeMap<>();
@@ -23,16 +24,35 @@ final class KeptVolumes {
 
     KeptVolumes(List<RoleSpec> current, List<RoleSpec> target) {
         for (RoleSpec role : target) {
-            if (VolumeConf.obstacle(role.kind(), role.options()).isEmpty()) {
-                // The paths of an image mean nothing to a folder, nor the other way round.
-                named(current, role).filter(now -> now.options().hasImage() == role.options().hasImage())
-                        .ifPresent(now -> keep(now.ownVolumes(), role));
+            // The paths of an image mean nothing to a folder, nor the other way round.
+            named(current, role).filter(now -> now.options().hasImage() == role.options().hasImage())
+                    .filter(now -> role.options().volumes().ownerRole().isEmpty())
+                    .ifPresent(now -> keep(now.ownVolumes().stream()
+                            .filter(mount -> VolumeConf.obstacle(role.kind(), role.options(), mount.shared()).isEmpty()).toList(),
+                            role));
+        }
+        target.forEach(role -> keepSharing(role, current));
+        Set<String> owners = target.stream().filter(role -> role.kind() != RoleKind.JOB && hasVolumes(role)).map(RoleSpec::name)
+                .collect(Collectors.toCollection(TreeSet::new));
+        target.stream().filter(role -> role.kind() == RoleKind.JOB && role.options().isProgram() && !hasVolumes(role))
+                .forEach(job -> keepOwner(job, named(current, job), owners));
+    }
+
+    private boolean hasVolumes(RoleSpec role) {
+        return !role.ownVolumes().isEmpty() || keys.containsKey(role.name());
+    }
+
+    /** A role with a volume of its own would not see what the others write. That includes one that has another name now. */
+    private void keepSharing(RoleSpec role, List<RoleSpec> current) {
+        List<RoleSpec> alike = current.stream().filter(now -> now.options().hasImage() == role.options().hasImage()).toList();
+        for (VolumeMount mount : role.ownVolumes()) {
+            if (!mount.shared() && VolumeAdmission.shares(alike, mount.name())
+                    && VolumeAdmission.mount(current, role.name(), mount.name()).map(VolumeMount::shared).orElse(true)) {
+                keysOf(role).put(VolumeConf.sharedKey(mount.name()), "on");
+                warnings.add("role '" + role.name() + "' goes on sharing the volume '" + mount.name()
+                        + "', by a key that 'lazuli config' shows");
             }
         }
-        Set<String> owners = new TreeSet<>(keys.keySet());
-        target.stream().filter(role -> !role.ownVolumes().isEmpty()).forEach(role -> owners.add(role.name()));
-        target.stream().filter(role -> role.kind() == RoleKind.JOB && role.options().isProgram())
-                .forEach(job -> keepOwner(job, named(current, job), owners));
     }
 
     Overrides keeping() {

@@ -62,6 +62,9 @@ final class LossAdvice {
         if (isOfImage != next.get().options().hasImage() || (isOfImage && getsVolume)) {
             return "no volume takes over files from or for an image; copy them first";
         }
+        if (getsVolume && next.get().inGroup()) {
+            return "no volume takes over the files of a role that joins others; first deploy the volume unshared, then share it";
+        }
         if (getsVolume) {
             return "only a new volume takes over files, and only those of an instance that stays";
         }

@@ -30,6 +30,11 @@ final class VolumeAdmission {
 
     /** Empty unless an instance of these roles has the volume. */
     static Optional<VolumeMount> mount(List<RoleSpec> roles, Volume volume) {
+        if (volume.isShared()) {
+            return roles.stream().flatMap(role -> role.ownVolumes().stream().filter(mount -> mount.name()
+                            .equals(volume.mount().name()) && (mount.shared() || volume.users().contains(role.name()))))
+                    .findFirst();
+        }
         return mount(roles.stream().filter(role -> volume.instance().index() < role.instances()).toList(),
                 volume.instance().role(), volume.mount().name());
     }
@@ -52,12 +57,12 @@ final class VolumeAdmission {
         Stream.concat(staged.stream(), live.stream())
                 .filter(role -> role.kind() == RoleKind.WEB || !RoleComparison.outlivesPackage(role, live)
                         || !RoleComparison.outlivesPackage(role, staged))
-                .filter(role -> !role.ownVolumes().isEmpty()
+                .filter(role -> !role.ownVolumes().isEmpty() || role.inGroup()
                         || (role.kind() == RoleKind.WEB && role.options().volumes().stopFirst()))
                 .findFirst().ifPresent(role -> {
                     throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "a staged version runs beside the live one, but "
                             + "role '" + role.name() + "' has "
-                            + (role.ownVolumes().isEmpty() ? "update = stop-first" : "a volume, which takes one writer")
+                            + (!role.options().volumes().hasMounts() ? "update = stop-first" : "a volume, which takes one writer")
                             + "; deploy without --staged, or try the version under another --name");
                 });
     }
@@ -70,7 +75,7 @@ final class VolumeAdmission {
             mount(after, volume).filter(mount -> mount.sizeBytes() < Math.min(hadBytes, usedBytes)).ifPresent(mount -> {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "volume " + volume.fullName() + " holds "
                         + Sizes.format(usedBytes) + ", so its size cannot be " + Sizes.format(mount.sizeBytes())
-                        + "; delete files first, or keep its size with --volume " + volume.instance().role() + "." + mount.name()
+                        + "; delete files first, or keep its size with --volume " + volume.flagName()
                         + ",size=" + VolumeConf.exactSize(hadBytes));
             });
         }
@@ -82,7 +87,11 @@ final class VolumeAdmission {
         before.forEach(role -> role.ownVolumes().forEach(old -> {
             Optional<VolumeMount> next = mount(after, role.name(), old.name());
             String subject = "volume '" + old.name() + "' of role '" + role.name() + "' ";
-            if (next.isEmpty()) {
+            if (next.isEmpty() && changesHands(old, before, after)) {
+                after.stream().filter(staying -> staying.name().equals(role.name())).forEach(staying -> warnings.add(
+                        "role '" + role.name() + "' no longer mounts the volume '" + old.name() + "', so nothing keeps what it"
+                                + " writes to " + old.path()));
+            } else if (next.isEmpty()) {
                 warnings.add(subject + "is not used afterwards, so it no longer keeps what is written to " + old.path()
                         + "; its files stay until 'lazuli volume delete'");
             } else if (!next.get().path().equals(old.path())) {
@@ -98,5 +107,18 @@ final class VolumeAdmission {
             }
         }
         return warnings;
+    }
+
+    /** Whether other roles go on with a volume that is shared before or after the change. */
+    private static boolean changesHands(VolumeMount old, List<RoleSpec> before, List<RoleSpec> after) {
+        return old.shared() ? shares(after, old.name()) || after.stream().anyMatch(
+                        role -> mount(after, role.name(), old.name()).isPresent()
+                                && mount(before, role.name(), old.name()).map(VolumeMount::shared).orElse(true))
+                : shares(after, old.name()) && !shares(before, old.name());
+    }
+
+    static boolean shares(List<RoleSpec> roles, String volume) {
+        return roles.stream().flatMap(role -> role.ownVolumes().stream())
+                .anyMatch(mount -> mount.shared() && mount.name().equals(volume));
     }
 }

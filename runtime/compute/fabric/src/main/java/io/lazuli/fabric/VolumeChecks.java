@@ -5,6 +5,7 @@ import io.lazuli.fabric.api.UpdateService.History;
 import io.lazuli.fabric.deployment.DeploymentInfos;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.volume.Volume;
+import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.spec.role.RoleSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,8 +24,20 @@ record VolumeChecks(FabricActors actors) {
     /** A way back and a history must not wait long for a hint. */
     private static final long HINT_TIMEOUT_MILLIS = 3_000;
 
-    CompletionStage<Void> checkSizes(DeploymentState state, List<RoleSpec> target) {
-        return read(state, target).thenAccept(volumes -> VolumeAdmission.checkSizes(state.roles(), target, volumes));
+    /** Gives warnings, and fails if a volume would be too small, merged or hidden. A rollback reads only for shared volumes. */
+    CompletionStage<List<String>> check(DeploymentState state, DeployablePackage target, boolean rollback) {
+        List<RoleSpec> before = state.latest().roles();
+        if (rollback && Stream.concat(before.stream(), target.roles().stream()).noneMatch(RoleSpec::inGroup)) {
+            return CompletableFuture.completedStage(List.of());
+        }
+        return read(state, target.roles()).thenApply(volumes -> {
+            if (!rollback) {
+                VolumeAdmission.checkSizes(state.roles(), target.roles(), volumes);
+            }
+            VolumeLayout next =
+                    new VolumeLayout(state.name(), actors.projectOf(state), state.createdAtMillis(), target.roles(), true);
+            return new SharingAdmission(before, next, target.overrides(), volumes).check(rollback);
+        });
     }
 
     /** Gives sentences for people. Only a rollback with data can fail. */

@@ -39,8 +39,8 @@ final class VolumeKeys {
     }
 
     /**
-     * Gives each volume without a role to the programs with instances. A new size alone, and {@code off}, go to the roles that
-     * have the volume.
+     * Gives each volume without a role to the programs with instances. A shared one goes to the jobs too. Other keys without
+     * a path, and {@code off}, go to the roles that have the volume.
      *
      * @param earlier the overrides that the change starts with
      * @throws FabricException if no role fits
@@ -67,9 +67,10 @@ final class VolumeKeys {
             if (role.equals(Overrides.ALL_ROLES)) {
                 List<RoleManifest> using =
                         having.stream().filter(one -> !isOff(known.getOrDefault(one.name(), Map.of()), volume)).toList();
-                boolean resizes = own.containsKey(VolumeConf.sizeKey(volume))
-                        && !own.containsKey(VolumeConf.pathKey(volume)) && !using.isEmpty();
-                List<RoleManifest> takers = isOff(own, volume) ? having : resizes ? using : programs(packaged);
+                boolean shares = VolumeConf.ON.contains(own.getOrDefault(VolumeConf.sharedKey(volume), ""));
+                boolean adjusts = own.keySet().stream().anyMatch(key -> !key.equals(VolumeConf.switchKey(volume)))
+                        && !own.containsKey(VolumeConf.pathKey(volume)) && !shares && !using.isEmpty();
+                List<RoleManifest> takers = isOff(own, volume) ? having : adjusts ? using : programs(packaged, shares);
                 takers.forEach(one -> byRole.computeIfAbsent(one.name(), any -> new HashMap<>()).putAll(own));
             }
         }));
@@ -92,17 +93,19 @@ final class VolumeKeys {
     }
 
     private static boolean declares(RoleManifest role, Map<String, String> keys, String volume) {
-        return role.kind() != RoleKind.JOB && (byVolume(keys).containsKey(volume)
-                || role.options().volumes().mounts().stream().anyMatch(mount -> mount.name().equals(volume)));
+        return byVolume(keys).containsKey(volume) || (role.options().volumes().ownerRole().isEmpty()
+                && role.options().volumes().mounts().stream().anyMatch(mount -> mount.name().equals(volume)));
     }
 
-    private static List<RoleManifest> programs(PackageManifest packaged) {
-        List<RoleManifest> programs = packaged.roles().stream()
-                .filter(role -> role.kind() != RoleKind.JOB && role.options().isProgram()).toList();
+    /** A job with the volumes of another role gets the new one from that. */
+    private static List<RoleManifest> programs(PackageManifest packaged, boolean shared) {
+        List<RoleManifest> programs = packaged.roles().stream().filter(role -> role.options().isProgram())
+                .filter(role -> role.kind() != RoleKind.JOB || (shared && role.options().volumes().ownerRole().isEmpty()))
+                .toList();
         if (programs.isEmpty()) {
             RoleManifest first = packaged.roles().getFirst();
             throw refused("the package has no program with instances that could have the volume. Role '" + first.name() + "': "
-                    + VolumeConf.obstacle(first.kind(), first.options()).orElseThrow());
+                    + VolumeConf.obstacle(first.kind(), first.options(), shared).orElseThrow());
         }
         return programs;
     }

@@ -58,7 +58,14 @@ public record Deployment(
      */
     public record DeclaredPort(String name, String privateAddress, @Omittable Integer publicPort, @Omittable String tlsHost) {}
 
-    public record DeclaredVolume(String name, String path, long sizeBytes) {}
+    /** Its flags are null unless they are true. */
+    public record DeclaredVolume(
+            String name, String path, long sizeBytes, @Omittable Boolean shared, @Omittable Boolean readOnly) {
+
+        public DeclaredVolume(String name, String path, long sizeBytes) {
+            this(name, path, sizeBytes, null, null);
+        }
+    }
 
     /**
      * Where a queue role gets the changes of blobs from. Figures that are not known now are null.

@@ -7,6 +7,7 @@ import io.lazuli.api.InQuery;
 import io.lazuli.api.Name;
 import io.lazuli.api.Named;
 import io.lazuli.api.Nullable;
+import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
 import io.lazuli.api.Resource;
@@ -20,6 +21,9 @@ import java.util.List;
 
 /** Volumes and their snapshots. An order is done when {@link #SHOW} lists a snapshot with its request id. */
 public final class VolumeApi {
+
+    /** Stands for the role in the address of a shared volume, whose index is 0. No role can have this name. */
+    public static final String SHARED_ROLE = "_shared";
 
     private static final String VOLUME = "/deployments/{name}/volumes/{role}/{index}/{volume}";
     private static final String SNAPSHOT = VOLUME + "/snapshots/{number}";
@@ -79,48 +83,56 @@ public final class VolumeApi {
             @Named(Name.DEPLOYMENT) String deployment) {}
 
     public record OfVolume(
-            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.ROLE) String role, @InPath @Range Integer index,
-            @InPath @Named(Name.VOLUME) String volume) implements Address {}
+            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.VOLUME_ROLE) String role,
+            @InPath @Range Integer index, @InPath @Named(Name.VOLUME) String volume) implements Address {}
 
     public record DeleteVolume(
-            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.ROLE) String role, @InPath @Range Integer index,
-            @InPath @Named(Name.VOLUME) String volume, @InQuery("Only if the volume has this id") String id)
+            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.VOLUME_ROLE) String role,
+            @InPath @Range Integer index, @InPath @Named(Name.VOLUME) String volume,
+            @InQuery("Only if the volume has this id") String id)
             implements Address {}
 
     public record PlaceOrder(
-            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.ROLE) String role, @InPath @Range Integer index,
-            @InPath @Named(Name.VOLUME) String volume, @InPath @Named(Name.REQUEST) String requestId,
+            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.VOLUME_ROLE) String role,
+            @InPath @Range Integer index, @InPath @Named(Name.VOLUME) String volume,
+            @InPath @Named(Name.REQUEST) String requestId,
             @InQuery("The snapshot to restore; without it a snapshot is taken") @Range(min = 1) Long restore,
-            @InQuery(value = "One line that is kept with the snapshot", fallback = "") String note) implements Address {}
+            @InQuery(value = "One line that is kept with the snapshot", fallback = "") String note,
+            @InQuery(value = "Leave out the other volumes of its group", fallback = "false") Boolean alone) implements Address {}
 
     public record OfOrder(
-            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.ROLE) String role, @InPath @Range Integer index,
-            @InPath @Named(Name.VOLUME) String volume, @InPath String requestId) implements Address {}
+            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.VOLUME_ROLE) String role,
+            @InPath @Range Integer index, @InPath @Named(Name.VOLUME) String volume,
+            @InPath String requestId) implements Address {}
 
     public record FailOver(
-            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.ROLE) String role, @InPath @Range Integer index,
-            @InPath @Named(Name.VOLUME) String volume,
+            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.VOLUME_ROLE) String role,
+            @InPath @Range Integer index, @InPath @Named(Name.VOLUME) String volume,
             @InQuery(value = "The node that holds the volume; it must be given", fallback = "") String node) implements Address {}
 
     public record OfSnapshot(
-            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.ROLE) String role, @InPath @Range Integer index,
-            @InPath @Named(Name.VOLUME) String volume, @InPath @Range(min = 1) Long number) implements Address {}
+            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.VOLUME_ROLE) String role,
+            @InPath @Range Integer index, @InPath @Named(Name.VOLUME) String volume,
+            @InPath @Range(min = 1) Long number) implements Address {}
 
     public record Browse(
-            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.ROLE) String role, @InPath @Range Integer index,
-            @InPath @Named(Name.VOLUME) String volume, @InPath @Range(min = 1) Long number,
+            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.VOLUME_ROLE) String role,
+            @InPath @Range Integer index, @InPath @Named(Name.VOLUME) String volume,
+            @InPath @Range(min = 1) Long number,
             @InQuery(fallback = "") String path, @InQuery(fallback = "") String marker,
             @InQuery(fallback = "1000") @Range(min = 1, max = 5000) Integer maxResults) implements Address {}
 
     public record Fetch(
-            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.ROLE) String role, @InPath @Range Integer index,
-            @InPath @Named(Name.VOLUME) String volume, @InPath @Range(min = 1) Long number,
+            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.VOLUME_ROLE) String role,
+            @InPath @Range Integer index, @InPath @Named(Name.VOLUME) String volume,
+            @InPath @Range(min = 1) Long number,
             @InQuery(fallback = "") String path, @InQuery(value = "A tar also of a single file", fallback = "false") Boolean tar)
             implements Address {}
 
     public record Upload(
-            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.ROLE) String role, @InPath @Range Integer index,
-            @InPath @Named(Name.VOLUME) String volume, @InPath @Named(Name.REQUEST) String requestId,
+            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.VOLUME_ROLE) String role,
+            @InPath @Range Integer index, @InPath @Named(Name.VOLUME) String volume,
+            @InPath @Named(Name.REQUEST) String requestId,
             @InQuery(value = "The directory that gets the entries", fallback = "") String path,
             @InQuery(value = "Drop all that the volume has", fallback = "false") Boolean replace) implements Address {}
 
@@ -139,12 +151,20 @@ public final class VolumeApi {
      * @param node that holds it; null if its newest snapshot is all of it
      * @param pauseMillis of the last snapshot of a running program
      * @param expiresAtMillis when the volume of a removed deployment is deleted
+     * @param role {@link #SHARED_ROLE} if roles share it
+     * @param users the roles that mount it; null unless it is shared
+     * @param grouped null unless it is shared, or its role mounts one that is. All such volumes of a deployment lie on one node
      */
     public record Summary(
             String deployment, String role, int index, String name, @Nullable String id, String project, String path,
             String state, @Nullable String node, @Nullable String movingTo, long usedBytes, long sizeBytes, long storedBytes,
             @Nullable Snapshot newest, long pauseMillis, @Nullable Long unsavedSinceMillis, @Nullable Long expiresAtMillis,
-            @Nullable String problem, boolean canFailOver) {
+            @Nullable String problem, boolean canFailOver, @Omittable List<User> users, @Omittable Boolean grouped) {
+
+        /** Whether this role mounts it. */
+        public boolean isUsedBy(String other) {
+            return role.equals(other) || (users != null && users.stream().anyMatch(user -> user.role().equals(other)));
+        }
 
         public String fullName() {
             return deployment + "/" + role + "/" + index + "/" + name;
@@ -156,6 +176,9 @@ public final class VolumeApi {
      * @param order that waits for the volume's node
      */
     public record Detail(Summary volume, List<Snapshot> snapshots, @Nullable Order order) {}
+
+    /** A role that mounts a shared volume. */
+    public record User(String role, String path, boolean readOnly) {}
 
     public record Order(String requestId, boolean restores, long atMillis) {}
 

@@ -222,7 +222,7 @@ public final class ComposeFile {
                 keys.put("routes", ConfText.list(List.of("/")));
             }
         }
-        service.addTo(keys);
+        service.addTo(keys, graph.sharedVolumes());
         graph.addTo(keys, service);
         return ConfText.block(keys);
     }

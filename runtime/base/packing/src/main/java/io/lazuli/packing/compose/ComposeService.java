@@ -199,7 +199,7 @@ final class ComposeService {
         return variables.settings();
     }
 
-    void addTo(Map<String, String> all) {
+    void addTo(Map<String, String> all, Set<String> sharedVolumes) {
         all.put("image", ConfigUtil.quoteString(image));
         if (replicas != 1) {
             all.put("instances", Integer.toString(replicas));
@@ -212,7 +212,7 @@ final class ComposeService {
         if (!resources.isEmpty()) {
             all.put("resources", ConfText.block(resources));
         }
-        mounts.addTo(all);
+        mounts.addTo(all, sharedVolumes);
         variables.addTo(all);
     }
 }

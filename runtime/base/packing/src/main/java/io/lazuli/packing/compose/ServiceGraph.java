@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What holds between services: their order, which of them are jobs, and that they share no name and no volume. */
+/** What holds between services: their order, which of them are jobs, which volumes they share, and that they share no name. */
 final class ServiceGraph {
 
     private static final Pattern HOST_NAME = Pattern.compile("[a-z0-9_]([a-z0-9_.-]{0,251}[a-z0-9_])?");
@@ -22,6 +22,7 @@ final class ServiceGraph {
     private final Map<String, ComposeService> services;
     private final Diagnostics diagnostics;
     private final Map<ComposeService, List<Dependency>> dependencies = new HashMap<>();
+    private final Set<String> sharedVolumes = new HashSet<>();
 
     private enum Condition { STARTED, HEALTHY, COMPLETED }
 
@@ -35,7 +36,7 @@ final class ServiceGraph {
             diagnostics.attempt(() -> readDependencies(service));
         }
         checkNames();
-        checkVolumes();
+        readVolumes();
         services.values().forEach(service -> diagnostics.attempt(() -> checkKind(service)));
     }
 
@@ -104,22 +105,32 @@ final class ServiceGraph {
         }
     }
 
-    private void checkVolumes() {
-        Map<String, ComposeService> owners = new HashMap<>();
+    /** A named volume is shared unless exactly one instance mounts it. */
+    private void readVolumes() {
+        Set<String> mounted = new HashSet<>();
         services.values().forEach(service -> service.volumes().forEach(volume -> {
             boolean named = !volume.source().isEmpty();
-            ComposeService other = named ? owners.putIfAbsent(volume.source(), service) : null;
-            if (other != null) {
-                diagnostics.refuse(volume.line(), "the volume '" + volume.source() + "' is also mounted by '"
-                        + other.source().key() + "', and services share no volume; give each its own, or make them one service");
+            if (named && (!mounted.add(volume.source()) || isJob(service) || service.replicas() > 1)) {
+                sharedVolumes.add(volume.source());
             } else if (isJob(service)) {
-                diagnostics.refuse(volume.line(), "a service that runs to completion is a job, and has no volume; "
-                        + "remove this line, or do its work in the entrypoint of the service that needs the files");
-            } else if (named && service.replicas() > 1) {
-                diagnostics.refuse(volume.line(), "replicas cannot share the volume '" + volume.source()
-                        + "'; run one replica, or write only " + volume.target() + " to give each its own");
+                diagnostics.refuse(volume.line(), "a service that runs to completion is a job, and has no volume of its own; "
+                        + "remove this line, or give the volume a name");
             }
         }));
+        Map<String, String> sources = new HashMap<>();
+        services.values().stream().flatMap(service -> service.volumes().stream())
+                .filter(volume -> sharedVolumes.contains(volume.source())).forEach(volume -> {
+                    String other = sources.computeIfAbsent(volume.name(), any -> volume.source());
+                    if (!other.equals(volume.source())) {
+                        diagnostics.refuse(volume.line(), "the volumes '" + other + "' and '" + volume.source()
+                                + "' would both be '" + volume.name() + "'; rename one");
+                    }
+                });
+    }
+
+    /** By their names in the file. */
+    Set<String> sharedVolumes() {
+        return sharedVolumes;
     }
 
     private void checkKind(ComposeService service) {

@@ -24,7 +24,7 @@ final class ServiceMounts {
     private final Map<String, Volume> volumes = new TreeMap<>();
 
     /** @param source empty for an anonymous volume */
-    record Volume(String source, String target, SourceLine line) {}
+    record Volume(String name, String source, String target, boolean readOnly, SourceLine line) {}
 
     ServiceMounts(YamlValue top, MountedFiles files) {
         this.top = top;
@@ -88,11 +88,8 @@ final class ServiceMounts {
         if (!source.isEmpty()) {
             definition(entry, source).forEachKey(ServiceMounts::checkVolumeKey);
         }
-        if (readOnly) {
-            entry.warn("'ro' is ignored for a volume");
-        }
         String name = source.isEmpty() ? ImageLock.volumeName(target) : ComposeFile.plainName(source, entry.line());
-        if (volumes.putIfAbsent(name, new Volume(source, target, entry.line())) != null) {
+        if (volumes.putIfAbsent(name, new Volume(name, source, target, readOnly, entry.line())) != null) {
             throw entry.line().refusal("the volume '" + name + "' is mounted twice; use one volume for each directory");
         }
         if (volumes.size() > MAX_VOLUMES) {
@@ -150,10 +147,13 @@ final class ServiceMounts {
         return volumes.values();
     }
 
-    void addTo(Map<String, String> keys) {
+    /** @param shared the sources of the volumes that several instances mount */
+    void addTo(Map<String, String> keys, Set<String> shared) {
         if (!volumes.isEmpty()) {
             Map<String, String> blocks = new TreeMap<>();
-            volumes.forEach((name, volume) -> blocks.put(name, "{ path = " + ConfigUtil.quoteString(volume.target()) + " }"));
+            volumes.forEach((name, volume) -> blocks.put(name, "{ path = " + ConfigUtil.quoteString(volume.target())
+                    + (shared.contains(volume.source()) ? ", shared = true" : "")
+                    + (volume.readOnly() ? ", read-only = true" : "") + " }"));
             keys.put("volumes", ConfText.block(blocks));
         }
         if (!packagePaths.isEmpty()) {

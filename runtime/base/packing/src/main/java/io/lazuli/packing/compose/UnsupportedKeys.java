@@ -20,7 +20,7 @@ final class UnsupportedKeys {
                     + "credential_spec use_api_socket", SANDBOX,
             "network_mode", "each service has its own network; remove this key, and reach the others by their names",
             "extra_hosts external_links", "a service knows the names of its project and of DNS; use such a name or an address",
-            "volumes_from", "services share no volume; give each its own",
+            "volumes_from", "mount the same named volume in both services",
             "extends", "use a YAML anchor, or " + FLATTEN,
             "group_add", "a service has only the groups that its image gives the user; write user: USER:GROUP",
             "pre_start post_start pre_stop", "there are no hooks; move the command into the entrypoint",

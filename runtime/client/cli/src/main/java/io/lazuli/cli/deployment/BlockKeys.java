@@ -20,7 +20,7 @@ final class BlockKeys {
     private BlockKeys() {}
 
     private static String asListed(String key) {
-        return key.matches("volumes\\.[^.]+\\.size") ? "volumes.NAME" : key;
+        return key.matches("volumes\\.[^.]+\\.(size|shared|read-only)") ? "volumes.NAME" : key;
     }
 
     /** It asks the cloud only if an argument looks like such a key. */

@@ -53,7 +53,9 @@ public final class ConfigCommand extends CloudCommand {
         if (config.volumes() != null) {
             Table volumes = new Table("ROLE", "VOLUME", "PATH", "SIZE");
             config.volumes().forEach((role, own) ->
-                    own.forEach(volume -> volumes.row(role, volume.name(), volume.path(), Sizes.format(volume.sizeBytes()))));
+                    own.forEach(volume -> volumes.row(role, volume.name() + (volume.shared() == null ? "" : " (shared)"),
+                            volume.path() + (volume.readOnly() == null ? "" : " (read-only)"),
+                            Sizes.format(volume.sizeBytes()))));
             settings += "\n\n" + volumes;
         }
         if (config.build() != null) {

@@ -56,8 +56,8 @@ public final class KeyOptions {
     private List<String> databases = List.of();
 
     @Option(names = "--volume", paramLabel = "VOLUME",
-            description = "Give each instance a directory that lasts: PATH, or [ROLE.]NAME[=PATH][,size=10G] "
-                    + "(default role: each program); may be repeated.")
+            description = "Give each instance a directory that lasts: PATH, or [ROLE.]NAME[=PATH][,size=10G][,shared][,ro] "
+                    + "(default role: each program). With 'shared' they all mount the same one; may be repeated.")
     private List<String> volumes = List.of();
 
     @Option(names = "--no-volume", paramLabel = "[ROLE.]NAME",
@@ -139,7 +139,7 @@ public final class KeyOptions {
 
     private static String withRole(String text) {
         String key = text.split("=", 2)[0].strip();
-        if (key.equals("databases") || key.matches("volumes\\.[^.]+\\.(path|size)")) {
+        if (key.equals("databases") || key.matches("volumes\\.[^.]+\\.(path|size|shared|read-only)")) {
             return Overrides.ALL_ROLES + "." + text;
         }
         return key.contains(".") && !OF_BLOCK.matcher(key).matches() ? text : DEFAULT_ROLE + "." + text;

@@ -14,12 +14,14 @@ import java.util.regex.Pattern;
 /** Turns the values of {@code --volume} and {@code --no-volume} into keys. The cloud checks paths and sizes. Pure. */
 final class VolumeFlags {
 
-    private static final String FORM = "write --volume [ROLE.]NAME[=PATH][,size=SIZE] or --volume PATH";
+    private static final String FORM = "write --volume [ROLE.]NAME[=PATH][,size=SIZE][,shared][,ro] or --volume PATH";
     private static final Pattern NAMED = Pattern.compile("((?<role>" + Name.ROLE.pattern() + ")\\.)?(?<name>"
             + Name.ROLE.pattern() + ")([=:](?<path>.*))?", Pattern.DOTALL);
     /** A comma between digits belongs to a size. */
     private static final Pattern SEPARATOR = Pattern.compile("(?<!\\d),|,(?!\\d)");
     private static final Pattern OPTION = Pattern.compile("\\s*(size|path)\\s*=(.*)", Pattern.DOTALL);
+    private static final Pattern SWITCH =
+            Pattern.compile("\\s*(shared|ro|read-only)\\s*(?:=\\s*(on|off|true|false)\\s*)?");
     private static final Pattern LIKE_A_SIZE = Pattern.compile("(?i)[0-9][0-9.,]* ?[kmgt]i?b?");
     private static final int MAX_NAME_CHARS = 63;
 
@@ -52,6 +54,12 @@ final class VolumeFlags {
         }
         for (String part : List.of(parts).subList(1, parts.length)) {
             Matcher option = OPTION.matcher(part);
+            Matcher flag = SWITCH.matcher(part.toLowerCase(Locale.ROOT));
+            if (flag.matches()) {
+                put(keys, entry + (flag.group(1).equals("shared") ? ".shared" : ".read-only"),
+                        Objects.requireNonNullElse(flag.group(2), "on"));
+                continue;
+            }
             if (!option.matches()) {
                 throw new CliException("'" + part + "' is no option of a volume; " + FORM + ", once for each volume");
             }

@@ -17,6 +17,7 @@ import io.lazuli.cli.traffic.TrafficText;
 import io.lazuli.cli.volume.VolumeText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The screen of {@code lazuli info}. A section without entries is left out, and a long one is cut. Pure. */
@@ -131,14 +132,16 @@ final class InfoText {
     private List<String> volumes() {
         List<VolumeApi.Summary> listed = Reply.values(info.volumes());
         Stream<String> unlisted = deployment.roles().stream().filter(role -> role.volumes() != null)
-                .filter(role -> listed.stream().noneMatch(volume -> volume.role().equals(role.name())))
+                .filter(role -> listed.stream().noneMatch(volume -> volume.isUsedBy(role.name())))
                 .flatMap(role -> role.volumes().stream().map(volume -> volume.name() + " of " + role.name() + " at "
                         + volume.path() + (role.instances() == 0 || DeploymentInfo.isJob(role) ? "" : ": " + UNKNOWN)));
         return Stream.concat(listed.stream().map(InfoText::volume), unlisted).toList();
     }
 
     private static String volume(VolumeApi.Summary volume) {
-        return volume.fullName() + " at " + volume.path() + ": " + VolumeText.state(volume) + ", "
+        String place = volume.users() == null ? " at " + volume.path()
+                : volume.users().stream().map(VolumeText::user).collect(Collectors.joining(", ", " (", ")"));
+        return volume.fullName() + place + ": " + VolumeText.state(volume) + ", "
                 + ByteCount.of(volume.usedBytes()) + " of " + ByteCount.of(volume.sizeBytes()) + ", "
                 + (volume.newest() == null ? "no snapshot" : "last snapshot " + Age.of(volume.newest().ageMillis()) + " ago");
     }

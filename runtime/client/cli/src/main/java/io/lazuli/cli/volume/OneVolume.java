@@ -55,11 +55,17 @@ abstract class OneVolume extends ServiceCall {
     }
 
     /** @param restore null to take a snapshot */
-    final OrderWatch.Outcome order(VolumeApi.Summary volume, Long restore, String note) {
-        var order = new VolumeApi.PlaceOrder(
-                volume.deployment(), volume.role(), volume.index(), volume.name(), UUID.randomUUID().toString(), restore, note);
+    final OrderWatch.Outcome order(VolumeApi.Summary volume, Long restore, String note, boolean alone) {
+        var order = new VolumeApi.PlaceOrder(volume.deployment(), volume.role(), volume.index(), volume.name(),
+                UUID.randomUUID().toString(), restore, note, alone ? true : null);
         return new OrderWatch(this, volume, order.requestId())
                 .placeAndAwait(() -> client().callPatiently(VolumeApi.ORDER, order));
+    }
+
+    /** A sentence on the other volumes of its group; empty if there are none. */
+    final String others(VolumeApi.Summary volume, String predicate) {
+        return volume.grouped() != null && ofDeployment().stream().filter(one -> one.grouped() != null).count() > 1
+                ? " The other volumes of its group" + predicate : "";
     }
 
     final void report(Object asJson, String text) {

@@ -59,23 +59,31 @@ public final class VolumeCommand {
 
         @Override
         protected void run() {
-            OrderWatch.Outcome done = order(find(), null, note);
-            report(done, "Took snapshot " + done.snapshot() + " of " + done.volume() + ".");
+            VolumeApi.Summary volume = find();
+            OrderWatch.Outcome done = order(volume, null, note, false);
+            report(done, "Took snapshot " + done.snapshot() + " of " + done.volume() + "."
+                    + others(volume, " got one of the same instant."));
         }
     }
 
     @Destroys
     @Command(name = "restore", description = {"Returns a volume to a snapshot.",
-        "Its instance stops, a snapshot keeps the present content, and the instance starts again."})
+        "Its instance stops, a snapshot keeps the present content, and the instance starts again.",
+            "Where roles share volumes, all their volumes return to that instant."})
     static final class Restore extends OneVolume {
 
         @Option(names = "--snapshot", required = true, paramLabel = "N", description = "Its number in 'lazuli volume show'.")
         private long number;
 
+        @Option(names = "--alone", description = "Leave the other volumes of its group as they are.")
+        private boolean alone;
+
         @Override
         protected void run() {
-            OrderWatch.Outcome done = order(find(), number, null);
-            report(done, "Restored " + done.volume() + " to snapshot " + number + "." + done.wayBack());
+            VolumeApi.Summary volume = find();
+            OrderWatch.Outcome done = order(volume, number, null, alone);
+            report(done, "Restored " + done.volume() + " to snapshot " + number + "." + done.wayBack()
+                    + (alone ? "" : others(volume, " returned to the same instant.")));
         }
     }
 
@@ -110,7 +118,7 @@ public final class VolumeCommand {
 
     @Destroys
     @Command(name = "failover", description = {"Lets an instance whose node or disk is lost go on from its newest snapshots.",
-        "It gives up what was written since, in all volumes of the instance on that node."})
+        "It gives up what was written since, in all volumes of the instance or its group on that node."})
     static final class Failover extends OneVolume {
 
         @Option(names = {"-y", "--yes"}, description = YES)
@@ -145,7 +153,8 @@ public final class VolumeCommand {
         }
 
         private static Object placeOf(VolumeApi.Summary volume) {
-            return Arrays.asList(volume.role(), volume.index(), volume.node());
+            return volume.grouped() != null ? Arrays.asList(VolumeApi.SHARED_ROLE, 0, volume.node())
+                    : Arrays.asList(volume.role(), volume.index(), volume.node());
         }
     }
 }

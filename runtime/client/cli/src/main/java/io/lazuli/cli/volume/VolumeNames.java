@@ -30,8 +30,10 @@ final class VolumeNames {
     }
 
     private static boolean matches(String text, VolumeApi.Summary volume) {
-        String role = volume.deployment() + "/" + volume.role();
-        return Stream.of(volume.deployment(), role, role + "/" + volume.index())
+        Stream<String> users = Stream.ofNullable(volume.users()).flatMap(List::stream).map(VolumeApi.User::role);
+        return Stream.concat(Stream.of(volume.deployment()), Stream.concat(Stream.of(volume.role()), users)
+                        .map(role -> volume.deployment() + "/" + role)
+                        .flatMap(role -> Stream.of(role, role + "/" + volume.index())))
                 .anyMatch(start -> text.equals(start) || text.equals(start + "/" + volume.name()));
     }
 

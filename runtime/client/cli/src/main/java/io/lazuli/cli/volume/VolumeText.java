@@ -7,6 +7,7 @@ import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.Table;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** Volumes and snapshots for people. Pure. */
 public final class VolumeText {
@@ -29,8 +30,14 @@ public final class VolumeText {
 
     static String show(VolumeApi.Detail detail) {
         VolumeApi.Summary volume = detail.volume();
-        Table facts = new Table("Volume", volume.fullName()).row("Project", volume.project()).row("Path", volume.path())
-                .row("State", state(volume)).row("Node", Objects.toString(volume.node(), "none"))
+        Table facts = new Table("Volume", volume.fullName()).row("Project", volume.project());
+        if (volume.users() == null) {
+            facts.row("Path", volume.path());
+        } else {
+            facts.row("Shared by", volume.users().isEmpty() ? "no role"
+                    : volume.users().stream().map(VolumeText::user).collect(Collectors.joining(", ")));
+        }
+        facts.row("State", state(volume)).row("Node", Objects.toString(volume.node(), "none"))
                 .row("Used", ByteCount.of(volume.usedBytes()) + " of " + ByteCount.of(volume.sizeBytes()))
                 .row("Stored", ByteCount.of(volume.storedBytes()))
                 .row("Newest", volume.newest() == null ? "no snapshot" : aged(volume.newest()))
@@ -53,6 +60,11 @@ public final class VolumeText {
         detail.snapshots().forEach(one -> snapshots.row(one.number(), ServiceCall.time(one.atMillis()), Age.of(one.ageMillis()),
                 one.cause(), Objects.toString(one.version(), "-"), one.entries(), ByteCount.of(one.lengthBytes()), one.note()));
         return facts + (detail.snapshots().isEmpty() ? "" : "\n\n" + snapshots);
+    }
+
+    /** A role with its mount of a shared volume. */
+    public static String user(VolumeApi.User user) {
+        return user.role() + " at " + user.path() + (user.readOnly() ? " (read-only)" : "");
     }
 
     static String files(List<VolumeApi.Entry> entries) {

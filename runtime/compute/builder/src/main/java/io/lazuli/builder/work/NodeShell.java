@@ -79,7 +79,7 @@ final class NodeShell {
     }
 
     private static void furnish(Sandbox sandbox, Path temporary, Optional<NetworkNamespace> network) throws IOException {
-        sandbox.mount(Sandbox.HOME, temporary);
+        sandbox.mount(Sandbox.HOME, temporary, false);
         for (String file : TOOL_FILES) {
             sandbox.read(Path.of(file));
         }
@@ -93,7 +93,7 @@ final class NodeShell {
         if (sandbox.isEmpty()) {
             return directory;
         }
-        sandbox.get().mount(INSIDE.resolve(name), directory);
+        sandbox.get().mount(INSIDE.resolve(name), directory, false);
         return INSIDE.resolve(name);
     }
 }

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.api;
 
+import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.role.VolumeMount;
 import java.util.List;
@@ -13,11 +14,11 @@ import java.util.Set;
  * @param project that has the name, also after a removal; empty if the name is free
  * @param active false if it is removed, or is being removed
  * @param declarations those of the current version first
- * @param volumeRoles for each role, the role whose volumes its runs can use
+ * @param volumeRoles for each role, the role whose volumes its runs can use, and the group's name if it is a member
  */
 public record DeclaredVolumes(
         Optional<String> project, long createdAtMillis, boolean active, List<Declaration> declarations,
-        Map<String, Set<String>> volumeRoles) {
+        Map<String, Set<String>> volumeRoles, VolumeLayout layout) {
 
     /** @param wanted whether the instance shall run, or a scale rule may start it at any time */
     public record Declaration(InstanceKey instance, VolumeMount mount, boolean wanted) {}

@@ -254,7 +254,9 @@ final class Fleet {
         heldBack.putAll(volumePlan.waiting());
         Map<InstanceKey, String> stuck = new HashMap<>(next.stuck());
         stuck.putAll(volumePlan.stuck());
-        plan = new Plan(withPredecessors(next), next.placement(), heldBack, next.cramped(), stuck);
+        Map<CopyId, String> cramped = new HashMap<>(next.cramped());
+        cramped.putAll(volumePlan.cramped());
+        plan = new Plan(withPredecessors(next, cramped.keySet()), next.placement(), heldBack, cramped, stuck);
         plan.assignments().forEach((node, copies) -> copies.forEach(spec -> room.take(node, List.of(CapacityLedger.Need.of(spec)))));
         plan = new Plan(startOrder.apply(this, bookings::spec), plan.placement(), heldBack, plan.cramped(), stuck);
         bookings.assigned(plan.assignments());
@@ -264,9 +266,11 @@ final class Fleet {
     }
 
     /** While an update waits for room, a copy that would stop first goes on. Those that overlap are desired anyway. */
-    private SortedMap<NodeId, List<InstanceSpec>> withPredecessors(Plan next) {
+    private SortedMap<NodeId, List<InstanceSpec>> withPredecessors(Plan next, Set<CopyId> cramped) {
         SortedMap<NodeId, List<InstanceSpec>> assignments = new TreeMap<>(next.assignments());
-        for (CopyId waiting : next.cramped().keySet()) {
+        assignments.replaceAll(
+                (node, copies) -> copies.stream().filter(spec -> !volumePlan.cramped().containsKey(spec.copy())).toList());
+        for (CopyId waiting : cramped) {
             NodeId node = next.placement().get(waiting.key());
             Stream<InstanceSpec> old = statuses.getOrDefault(node, Map.of()).getOrDefault(waiting.key(), List.of()).stream()
                     .filter(status -> status.state() != InstanceState.STOPPING && status.state() != InstanceState.STOPPED)

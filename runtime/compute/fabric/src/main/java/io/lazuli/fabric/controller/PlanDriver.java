@@ -82,7 +82,7 @@ final class PlanDriver {
             targets.jobs().close();
         } else {
             targets.agents().assign(names.epoch(), plan);
-            targets.volumes().store(fleet.volumePlan().changes());
+            targets.volumes().store(fleet.volumePlan());
             targets.updates().noteFirstStarts();
             targets.jobs().update(fleet.forJobs(names.epoch(), targets.agents().byNode()),
                     names.all().stream().map(fleet::deployment).toList());

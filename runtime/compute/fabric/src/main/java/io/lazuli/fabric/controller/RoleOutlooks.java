@@ -59,7 +59,7 @@ record RoleOutlooks(Fleet fleet, DeploymentState state) {
         if (own.stream().allMatch(plan.cramped()::containsKey)) {
             return plan.cramped().get(own.getFirst());
         }
-        return keys.stream().anyMatch(plan.placement()::containsKey) ? ""
+        return keys.stream().anyMatch(key -> plan.placement().containsKey(key) || fleet.volumePlan().waitsBriefly(key)) ? ""
                 : plan.unplaced().getOrDefault(
                         keys.getFirst(), "no instance has a node; 'lazuli ps " + role.deployment() + "' shows why");
     }

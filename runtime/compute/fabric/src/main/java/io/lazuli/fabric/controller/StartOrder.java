@@ -8,6 +8,7 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.spec.instance.CopyId;
 import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.instance.InstanceStatus;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,10 +49,12 @@ final class StartOrder {
             for (DesiredCopy copy : state.desiredCopies()) {
                 InstanceSpec spec = copy.spec();
                 NodeId node = fleet.plan().placement().get(spec.key());
-                if (reverting || before.contains(spec.copy()) || spec.volumeVersion().awaitsJobs()
-                        || assignments.keySet().stream().anyMatch(any -> fleet.statusOn(any, spec.copy()).isPresent())) {
+                boolean awaitsJobs = spec.volumeVersion().awaitsJobs();
+                if (reverting || before.contains(spec.copy()) || (awaitsJobs && !spec.inGroup())
+                        || assignments.keySet().stream().flatMap(any -> fleet.statusOn(any, spec.copy()).stream())
+                                .anyMatch(status -> !spec.inGroup() || hasRun(status))) {
                     started.add(spec.copy());
-                } else if (node != null && assignments.get(node).contains(spec)) {
+                } else if (!awaitsJobs && node != null && assignments.get(node).contains(spec)) {
                     assignments.put(node, decide(spec, assignments.get(node), fleet.copiesOn(node, spec.key())
                             .filter(status -> status.state() != InstanceState.STOPPING && status.state() != InstanceState.STOPPED)
                             .map(status -> specs.apply(status.copy())).toList()));
@@ -61,15 +64,24 @@ final class StartOrder {
         return assignments;
     }
 
-    /** A predecessor whose spec is not known cannot be kept, so its successor starts at once. */
+    private static boolean hasRun(InstanceStatus status) {
+        return status.pid() != 0 || status.failures() > 0;
+    }
+
+    /**
+     * A predecessor whose spec is not known cannot be kept, so its successor starts at once. No predecessor in a group is kept,
+     * because all other members would wait for its end. A member waits on its node, which prepares its volumes meanwhile.
+     */
     private List<InstanceSpec> decide(InstanceSpec spec, List<InstanceSpec> assigned, List<Optional<InstanceSpec>> predecessors) {
         Optional<String> obstacle = readiness.get(spec.key().deployment()).obstacle(spec.options().image());
-        if (obstacle.isEmpty() || predecessors.stream().anyMatch(Optional::isEmpty)) {
+        if (obstacle.isEmpty() || (!spec.inGroup() && predecessors.stream().anyMatch(Optional::isEmpty))) {
             started.add(spec.copy());
             return assigned;
         }
         held.put(spec.copy(), obstacle.get());
-        return Stream.concat(assigned.stream().filter(other -> !other.equals(spec)), predecessors.stream().map(Optional::get))
+        Stream<InstanceSpec> meanwhile = spec.inGroup() ? Stream.of(spec.withVolumeVersion(spec.volumeVersion().held()))
+                : predecessors.stream().map(Optional::get).filter(old -> !old.inGroup());
+        return Stream.concat(assigned.stream().filter(other -> !other.equals(spec)), meanwhile)
                 .distinct().sorted(Comparator.comparing(InstanceSpec::key)).toList();
     }
 
@@ -95,7 +107,7 @@ final class StartOrder {
                 if (status.state() == InstanceState.READY) {
                     notReady.remove(spec.key().role());
                 }
-                if (status.pid() != 0 || status.failures() > 0) {
+                if (hasRun(status)) {
                     notStarted.remove(spec.key().role());
                 }
                 if (status.pid() != 0 && state.update().isPresent() && fleet.homes().awaitsSnapshot(spec)) {

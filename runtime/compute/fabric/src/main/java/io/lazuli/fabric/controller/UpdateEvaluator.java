@@ -9,6 +9,7 @@ import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DesiredCopy;
 import io.lazuli.fabric.deployment.Update;
+import io.lazuli.fabric.volume.Regrouping;
 import io.lazuli.spec.instance.CopyId;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceSpec;
@@ -186,6 +187,9 @@ final class UpdateEvaluator {
         if ((observation.node().isEmpty() || undoneWithoutHolder) && healthMillis >= MAX_UNPLACED_MILLIS
                 && (update.stage() == UpdateStage.REVERTING || provenRoles.contains(roleOf(copy)))) {
             return Verdict.UNPLACED;
+        }
+        if (observation.whyUnplaced().startsWith(Regrouping.CONFLICT) && healthMillis >= MAX_VOLUME_FAILURE_MILLIS) {
+            return bad(copy, "could not be started", observation.whyUnplaced());
         }
         boolean unsuited = copy.spec().options().hasImage() && NodeNeeds.isUnmet(observation.whyUnplaced());
         if ((unsuited || observation.whyUnplaced().startsWith(InstanceInfo.NO_ROOM))

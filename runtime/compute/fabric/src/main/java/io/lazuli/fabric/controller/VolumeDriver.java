@@ -8,6 +8,7 @@ import io.lazuli.fabric.controller.Controller.VolumesFailed;
 import io.lazuli.fabric.controller.Controller.VolumesRead;
 import io.lazuli.fabric.controller.VolumeHomes.Entry;
 import io.lazuli.fabric.controller.VolumePlan.Change;
+import io.lazuli.fabric.volume.Regrouping;
 import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
@@ -27,7 +28,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Keeps the {@link VolumeHomes} up to date, and stores the moves of each {@link VolumePlan}. One exchange with the catalog is
+ * Keeps the {@link VolumeHomes} up to date, and stores the moves and regroupings of each {@link VolumePlan}. One exchange with the catalog is
  * under way at most. None is made before a deployment has a volume or a node is drained. A part of the controller's actor.
  */
 final class VolumeDriver {
@@ -37,15 +38,15 @@ final class VolumeDriver {
     /** While nothing waits for a volume, only one of so many resyncs reads the records, which list all snapshots. */
     private static final int QUIET_RESYNCS = 12;
 
-    /** @param instances that were read; empty for all */
-    record Reading(Optional<Set<InstanceKey>> instances, List<Entry> entries) {}
+    /** @param deployments that were read; empty for all */
+    record Reading(Optional<Set<String>> deployments, List<Entry> entries) {}
 
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
     private final Fleet fleet;
     private final VolumeRecords records;
     private final Runnable unsubscribe;
-    private final Set<InstanceKey> outdated = new HashSet<>();
+    private final Set<String> outdated = new HashSet<>();
     private boolean allOutdated = true;
     private boolean busy;
     private boolean backingOff;
@@ -71,7 +72,7 @@ final class VolumeDriver {
 
     void onChanged(InstanceKey instance) {
         if (!allOutdated) {
-            outdated.add(instance);
+            outdated.add(instance.deployment());
         }
         readOutdated();
     }
@@ -99,26 +100,28 @@ final class VolumeDriver {
 
     void onPoll() {
         backingOff = false;
-        fleet.homes().all().filter(Entry::isMoving).map(Entry::instance).forEach(outdated::add);
+        fleet.homes().all().filter(Entry::isMoving).forEach(entry -> outdated.add(entry.instance().deployment()));
         readOutdated();
     }
 
     void readOutdated() {
-        store(List.of());
+        store(VolumePlan.EMPTY);
     }
 
     /** Drops the changes during another exchange. The plan after that has them again. */
-    void store(List<Change> changes) {
-        if (busy || backingOff || (changes.isEmpty() && outdated.isEmpty() && !allOutdated) || !isNeeded()) {
+    void store(VolumePlan plan) {
+        boolean unchanged = plan.changes().isEmpty() && plan.regroupings().isEmpty();
+        if (busy || backingOff || (unchanged && outdated.isEmpty() && !allOutdated) || !isNeeded()) {
             return;
         }
-        changes.forEach(change -> outdated.add(change.seen().instance()));
-        Optional<Set<InstanceKey>> instances = allOutdated ? Optional.empty() : Optional.of(Set.copyOf(outdated));
+        plan.changes().forEach(change -> outdated.add(change.seen().instance().deployment()));
+        plan.regroupings().forEach(layout -> outdated.add(layout.deployment()));
+        Optional<Set<String>> deployments = allOutdated ? Optional.empty() : Optional.of(Set.copyOf(outdated));
         VolumeCatalog catalog = records.catalog().orElseThrow();
         outdated.clear();
         allOutdated = false;
         busy = true;
-        context.pipeToSelf(CompletableFuture.supplyAsync(() -> exchange(catalog, changes, instances), records.blocking()),
+        context.pipeToSelf(CompletableFuture.supplyAsync(() -> exchange(catalog, plan, deployments), records.blocking()),
                 (reading, failure) -> failure == null ? new VolumesRead(reading) : new VolumesFailed(failure));
     }
 
@@ -128,18 +131,19 @@ final class VolumeDriver {
                 && (!fleet.drained().isEmpty() || fleet.homes().all().findAny().isPresent() || fleet.wantsVolumes());
     }
 
-    private static Reading exchange(VolumeCatalog catalog, List<Change> changes, Optional<Set<InstanceKey>> instances) {
-        changes.stream().collect(Collectors.groupingBy(change -> change.seen().instance()))
-                .forEach((key, own) -> catalog.update(key, volumes -> Change.applyAll(own, volumes)));
-        return new Reading(instances, Entry.of(instances
-                .map(keys -> keys.stream().flatMap(key -> catalog.of(key).stream()).toList()).orElseGet(catalog::all)));
+    private static Reading exchange(VolumeCatalog catalog, VolumePlan plan, Optional<Set<String>> deployments) {
+        plan.regroupings().forEach(layout -> catalog.update(layout.deployment(), all -> Regrouping.of(layout, all).volumes()));
+        plan.changes().stream().collect(Collectors.groupingBy(change -> change.seen().instance().deployment()))
+                .forEach((name, own) -> catalog.update(name, volumes -> Change.applyAll(own, volumes)));
+        return new Reading(deployments, Entry.of(deployments
+                .map(names -> names.stream().flatMap(name -> catalog.of(name).stream()).toList()).orElseGet(catalog::all)));
     }
 
     /** A plan must follow, which begins the next exchange. */
     void onRead(Reading reading) {
         busy = false;
         failing = false;
-        reading.instances().ifPresentOrElse(
+        reading.deployments().ifPresentOrElse(
                 keys -> fleet.homes().replace(keys, reading.entries()), () -> fleet.homes().replaceAll(reading.entries()));
         if (fleet.homes().all().anyMatch(Entry::isMoving) && !timers.isTimerActive(Tick.VOLUMES)) {
             timers.startSingleTimer(Tick.VOLUMES, POLL_INTERVAL);

@@ -1,6 +1,5 @@
 package io.lazuli.fabric.controller;
 
-import io.lazuli.fabric.volume.Snapshot;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeHome;
 import io.lazuli.kernel.NodeId;
@@ -11,7 +10,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -20,42 +18,53 @@ import java.util.stream.Stream;
 /** Where the volumes are, as the controller has last read it. That may be outdated, so nodes check the records themselves. */
 final class VolumeHomes {
 
-    /** What placement needs of a volume's record. */
-    record Entry(String id, InstanceKey instance, String name, VolumeHome home, long usedBytes, Optional<Long> snapshotAtMillis,
-            int version) {
+    /** What placement needs of a volume's record. @param record has only its newest snapshot */
+    record Entry(Volume record) {
 
         static List<Entry> of(List<Volume> volumes) {
-            return volumes.stream().filter(volume -> !volume.isDeleted()).map(volume -> new Entry(
-                    volume.id(), volume.instance(), volume.mount().name(), volume.home(), volume.usage().usedBytes(),
-                    volume.newest().map(Snapshot::atMillis), volume.owner().version())).toList();
+            return volumes.stream().filter(volume -> !volume.isDeleted())
+                    .map(volume -> volume.withHistory(volume.history().withSnapshots(volume.newest().stream().toList())))
+                    .map(Entry::new).toList();
+        }
+
+        String id() {
+            return record.id();
+        }
+
+        InstanceKey instance() {
+            return record.instance();
+        }
+
+        VolumeHome home() {
+            return record.home();
         }
 
         /** Only while it is held. */
         NodeId holder() {
-            return new NodeId(home.node());
+            return new NodeId(home().node());
         }
 
         boolean isHeld() {
-            return home.isHeld();
+            return home().isHeld();
         }
 
         boolean isMoving() {
-            return home.move() != VolumeHome.Move.NONE || !home.moveTarget().isEmpty();
+            return home().move() != VolumeHome.Move.NONE || !home().moveTarget().isEmpty();
         }
 
         boolean hasContent() {
-            return isHeld() || snapshotAtMillis.isPresent() || !home.directories().isEmpty();
+            return isHeld() || record.newest().isPresent() || !home().directories().isEmpty();
         }
 
         String textOfAway() {
-            return "its volume is on " + home.node() + ", which is away; start that node, or " + textOfFailover();
+            return "its volume is on " + home().node() + ", which is away; start that node, or " + textOfFailover();
         }
 
         String textOfFailover() {
-            return snapshotAtMillis.map(millis -> Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS))
+            return record.newest().map(last -> Instant.ofEpochMilli(last.atMillis()).truncatedTo(ChronoUnit.SECONDS))
                     .map(time -> "give up the writes since the snapshot of " + time)
                     .orElse("give up all its files, which have no snapshot,")
-                    + " with 'lazuli volume failover " + instance + "/" + name + "'";
+                    + " with 'lazuli volume failover " + record.fullName() + "'";
         }
     }
 
@@ -69,12 +78,13 @@ final class VolumeHomes {
 
     void replaceAll(List<Entry> entries) {
         known = true;
-        replace(Set.copyOf(byInstance.keySet()), entries);
+        byInstance.clear();
+        replace(Set.of(), entries);
     }
 
-    /** @param entries all volumes of these instances */
-    void replace(Set<InstanceKey> instances, List<Entry> entries) {
-        byInstance.keySet().removeAll(instances);
+    /** @param entries all volumes of these deployments */
+    void replace(Set<String> deployments, List<Entry> entries) {
+        byInstance.keySet().removeIf(instance -> deployments.contains(instance.deployment()));
         byInstance.putAll(entries.stream().collect(Collectors.groupingBy(Entry::instance)));
     }
 
@@ -84,7 +94,8 @@ final class VolumeHomes {
 
     /** Whether a volume of the instance has yet to get the snapshot that precedes the instance's version. */
     boolean awaitsSnapshot(InstanceSpec spec) {
-        return of(spec).stream().anyMatch(entry -> entry.isHeld() && entry.version() < spec.volumeVersion().number());
+        return of(spec).stream()
+                .anyMatch(entry -> entry.isHeld() && entry.record().owner().version() < spec.volumeVersion().number());
     }
 
     /** Those that the instance declares. */
@@ -93,7 +104,14 @@ final class VolumeHomes {
     }
 
     List<Entry> of(InstanceKey instance, VolumeOptions declared) {
-        return byInstance.getOrDefault(instance, List.of()).stream()
-                .filter(entry -> declared.mounts().stream().anyMatch(mount -> mount.name().equals(entry.name()))).toList();
+        return declared.mounts().stream().flatMap(mount -> byInstance
+                .getOrDefault(mount.shared() ? InstanceKey.ofGroup(instance.deployment()) : instance, List.of()).stream()
+                .filter(entry -> entry.record().mount().name().equals(mount.name()))).toList();
+    }
+
+    /** Those that these instances declare. A group has all shared volumes, because some may be those of jobs. */
+    List<Entry> ofUnit(InstanceKey unit, List<InstanceSpec> members) {
+        return Stream.concat(unit.isGroup() ? byInstance.getOrDefault(unit, List.of()).stream() : Stream.empty(),
+                members.stream().flatMap(spec -> of(spec).stream())).distinct().toList();
     }
 }

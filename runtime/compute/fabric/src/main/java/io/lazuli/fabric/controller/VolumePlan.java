@@ -1,9 +1,12 @@
 package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.controller.VolumeHomes.Entry;
+import io.lazuli.fabric.volume.Regrouping;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeHome;
+import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.spec.instance.CopyId;
 import io.lazuli.spec.instance.InstanceKey;
 import java.util.Collections;
 import java.util.List;
@@ -17,12 +20,22 @@ import java.util.Optional;
  * @param waiting instances that may run nowhere now, and why
  * @param targets where the volumes of instances go. Room is reserved there
  * @param stuck why the volumes of instances cannot leave their drained node
+ * @param cramped the new copies of groups whose node has no room for all of them, and what it lacks
  * @param changes to be made to the records
+ * @param regroupings of the deployments whose records have yet to follow their roles
  */
 record VolumePlan(Map<InstanceKey, NodeId> pinned, Map<InstanceKey, String> waiting, Map<InstanceKey, NodeId> targets,
-        Map<InstanceKey, String> stuck, List<Change> changes) {
+        Map<InstanceKey, String> stuck, Map<CopyId, String> cramped, List<Change> changes, List<VolumeLayout> regroupings) {
 
-    static final VolumePlan EMPTY = new VolumePlan(Map.of(), Map.of(), Map.of(), Map.of(), List.of());
+    static final VolumePlan EMPTY = new VolumePlan(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), List.of(), List.of());
+    /** Is followed by the name of a node. */
+    static final String AWAITS_STOP = "waiting until it has stopped on ";
+
+    /** Whether the instance waits only for a step of its update, which needs no person. */
+    boolean waitsBriefly(InstanceKey instance) {
+        String reason = waiting.getOrDefault(instance, "");
+        return reason.equals(Regrouping.PENDING) || reason.startsWith(AWAITS_STOP);
+    }
 
     /** @param target as for {@link VolumeHome#movingTo}; absent if the volume shall stay */
     record Change(Entry seen, Optional<String> target) {

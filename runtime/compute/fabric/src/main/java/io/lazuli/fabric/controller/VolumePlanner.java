@@ -5,6 +5,9 @@ import io.lazuli.fabric.api.NodeNeeds;
 import io.lazuli.fabric.controller.CapacityLedger.Need;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.controller.VolumeHomes.Entry;
+import io.lazuli.fabric.deployment.VolumeDeclarations;
+import io.lazuli.fabric.volume.Regrouping;
+import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceSpec;
@@ -14,20 +17,33 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Makes one {@link VolumePlan}, before the other instances are placed. So instances with volumes are the first to get room. An
- * instance follows its volumes, and those leave a node only when it is drained or to join each other. No actors, no I/O.
+ * instance follows its volumes, and those leave a node only when it is drained or to join each other. The instances of a group
+ * do all that together. No actors, no I/O.
  */
 final class VolumePlanner {
 
     static final String UNREAD = "waiting for the records of its volumes";
+
+    /** One instance, or all instances of a group, with the volumes that they need on their node. */
+    private record Unit(InstanceKey key, List<InstanceSpec> members, List<Entry> volumes) {
+
+        List<Entry> held() {
+            return volumes.stream().filter(Entry::isHeld).toList();
+        }
+    }
 
     private final Fleet fleet;
     private final VolumeHomes homes;
@@ -35,8 +51,12 @@ final class VolumePlanner {
     private final Map<NodeId, ComputeNode> nodes = new TreeMap<>();
     private final Map<InstanceKey, InstanceSpec> specs = new TreeMap<>();
     private final Map<InstanceKey, NodeId> current;
-    private final VolumePlan plan =
-            new VolumePlan(new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>(), new ArrayList<>());
+    /** Where the volumes of each unit shall be. */
+    private final Map<InstanceKey, NodeId> destinations = new HashMap<>();
+    /** The deployments in which a volume is about to change hands. */
+    private final Set<String> regrouping = new HashSet<>();
+    private final VolumePlan plan = new VolumePlan(new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>(),
+            new HashMap<>(), new ArrayList<>(), new ArrayList<>());
 
     private VolumePlanner(Fleet fleet, List<InstanceSpec> desired, Map<InstanceKey, NodeId> current, CapacityLedger room) {
         this.fleet = fleet;
@@ -60,64 +80,139 @@ final class VolumePlanner {
     private VolumePlan decide() {
         current.keySet().retainAll(specs.keySet());
         current.values().retainAll(nodes.keySet());
-        List<InstanceSpec> owners = specs.values().stream().filter(InstanceSpec::hasVolumes).toList();
-        owners.forEach(spec -> mainHolder(spec).ifPresent(holder -> placeHeld(spec, holder)));
-        owners.stream().filter(spec -> held(spec).isEmpty()).forEach(this::placeUnheld);
+        Map<String, String> unsettled = regroup();
+        List<Unit> units = new ArrayList<>();
+        specs.values().stream().filter(InstanceSpec::hasVolumes)
+                .collect(Collectors.groupingBy(InstanceSpec::volumeUnit, TreeMap::new, Collectors.toList()))
+                .forEach((key, members) -> members.stream().flatMap(spec -> spec.options().volumes().mounts().stream()
+                                .map(mount -> unsettled.get(spec.ownerOf(mount) + "/" + mount.name())))
+                        .filter(Objects::nonNull).findFirst().ifPresentOrElse(why -> keepWaiting(members, why),
+                                () -> units.add(new Unit(key, members, homes.ofUnit(key, members)))));
+        units.forEach(unit -> mainHolder(unit).ifPresent(holder -> placeHeld(unit, holder)));
+        units.stream().filter(unit -> unit.held().isEmpty()).forEach(this::placeUnheld);
         // Moves under way keep their room.
-        owners.stream().filter(this::mustMove).sorted(Comparator.comparing(spec -> storedTarget(spec).isEmpty()))
+        units.stream().filter(this::mustMove).sorted(Comparator.comparing(unit -> storedTarget(unit).isEmpty()))
                 .forEach(this::chooseTarget);
-        homes.all().map(entry -> new VolumePlan.Change(entry, targetOf(entry)))
+        Map<String, Unit> byVolume = new HashMap<>();
+        units.forEach(unit -> unit.volumes().forEach(entry -> byVolume.put(entry.id(), unit)));
+        // A regrouping releases volumes by itself.
+        homes.all().filter(entry -> !regrouping.contains(entry.instance().deployment()))
+                .map(entry -> new VolumePlan.Change(entry, targetOf(entry, byVolume.get(entry.id()))))
                 .filter(change -> !change.applyTo(change.seen().home()).equals(change.seen().home()))
                 .forEach(plan.changes()::add);
         return plan;
     }
 
-    private List<Entry> held(InstanceSpec spec) {
-        return homes.of(spec).stream().filter(Entry::isHeld).toList();
+    /** Notes the deployments whose records must follow their roles. Returns why volumes cannot be used yet, by their names. */
+    private Map<String, String> regroup() {
+        Map<String, String> unsettled = new HashMap<>();
+        homes.all().map(Entry::record).collect(Collectors.groupingBy(volume -> volume.instance().deployment()))
+                .forEach((name, records) -> {
+                    VolumeLayout layout = VolumeDeclarations.layout(fleet.deployment(name));
+                    Regrouping.Result next = Regrouping.of(layout, records);
+                    Optional<String> away = records.stream().map(Entry::new)
+                            .filter(entry -> entry.isHeld() && entry.isMoving() && !nodes.containsKey(entry.holder())).findFirst()
+                            .map(entry -> Regrouping.CONFLICT + entry.record().fullName() + " may have files; "
+                                    + entry.textOfAway());
+                    next.unsettled().forEach((volume, why) -> unsettled.put(volume, away.orElse(why)));
+                    if (next.unsettled().containsValue(Regrouping.PENDING)) {
+                        regrouping.add(name);
+                    }
+                    if (!next.volumes().equals(records)) {
+                        plan.regroupings().add(layout);
+                    }
+                });
+        return unsettled;
     }
 
-    /** The node where all volumes of the instance come together. */
-    private Optional<NodeId> mainHolder(InstanceSpec spec) {
-        return held(spec).stream().min(Comparator.comparing((Entry entry) -> fleet.drained().contains(entry.holder()))
-                .thenComparing(Entry::isMoving).thenComparingLong(entry -> -entry.usedBytes()).thenComparing(Entry::holder))
-                .map(Entry::holder);
+    /** The node where all volumes of the unit come together. */
+    private Optional<NodeId> mainHolder(Unit unit) {
+        return unit.held().stream().min(Comparator.comparing((Entry entry) -> fleet.drained().contains(entry.holder()))
+                .thenComparing(Entry::isMoving).thenComparingLong(entry -> -entry.record().usage().usedBytes())
+                .thenComparing(Entry::holder)).map(Entry::holder);
     }
 
-    private Optional<Entry> awayVolume(InstanceSpec spec) {
-        return held(spec).stream().filter(entry -> !nodes.containsKey(entry.holder())).findFirst();
+    private Optional<Entry> awayVolume(Unit unit) {
+        return unit.held().stream().filter(entry -> !nodes.containsKey(entry.holder())).findFirst();
     }
 
-    private void placeHeld(InstanceSpec spec, NodeId holder) {
-        awayVolume(spec).map(Entry::textOfAway)
-                .or(() -> shortage(spec, holder).map(why -> why + "; its volume is there, and a drain would move it"))
-                .or(() -> predecessorElsewhere(spec.key(), holder))
-                .ifPresentOrElse(why -> keepWaiting(spec, why), () -> pin(spec, holder));
+    /** A group that runs there is not stopped for a further instance. That waits by itself. */
+    private void placeHeld(Unit unit, NodeId holder) {
+        List<InstanceSpec> present = unit.members().stream().filter(spec -> room.mayRun(holder, spec.key())).toList();
+        String remedy = "; its volume is there, and a drain would move it";
+        Optional<String> obstacle = awayVolume(unit).map(Entry::textOfAway)
+                .or(() -> shortage(unit, present.isEmpty() ? unit.members() : present, holder).map(why -> why + remedy));
+        if (obstacle.isPresent()) {
+            keepWaiting(unit.members(), obstacle.get());
+            return;
+        }
+        if (unit.key().isGroup()) {
+            lack(present, holder).ifPresent(why -> present.forEach(spec -> plan.cramped().put(spec.copy(), why)));
+        }
+        present.forEach(spec -> pin(unit, spec, holder));
+        unit.members().stream().filter(spec -> !present.contains(spec)).forEach(spec -> shortage(unit, List.of(spec), holder)
+                .ifPresentOrElse(why -> keepWaiting(List.of(spec), why + remedy), () -> pinOnceStopped(unit, spec, holder)));
     }
 
     /** A version without the volume may have run anywhere. */
-    private Optional<String> predecessorElsewhere(InstanceKey key, NodeId holder) {
-        return room.mayRun(holder, key) ? Optional.empty() : nodes.keySet().stream()
-                .filter(node -> answers(node) && fleet.copiesOn(node, key).anyMatch(status -> status.pid() != 0))
-                .findFirst().map(node -> "waiting until it has stopped on " + node.value());
+    private void pinOnceStopped(Unit unit, InstanceSpec spec, NodeId holder) {
+        nodes.keySet().stream().filter(node -> !room.mayRun(holder, spec.key()) && answers(node)
+                        && fleet.copiesOn(node, spec.key()).anyMatch(status -> status.pid() != 0)).findFirst()
+                .ifPresentOrElse(node -> keepWaiting(List.of(spec), VolumePlan.AWAITS_STOP + node.value()),
+                        () -> pin(unit, spec, holder));
     }
 
-    private void placeUnheld(InstanceSpec spec) {
+    private void placeUnheld(Unit unit) {
+        if (unit.key().isGroup()) {
+            placeUnheldGroup(unit);
+            return;
+        }
+        InstanceSpec spec = unit.members().getFirst();
         NodeId node = current.get(spec.key());
         if (!homes.isKnown() && node == null) {
-            keepWaiting(spec, UNREAD);
-        } else if (homes.of(spec).stream().anyMatch(Entry::hasContent)) {
-            if (node != null && (!answers(node) || lacksIdsThatOthersHave(spec, node))) {
+            keepWaiting(unit.members(), UNREAD);
+        } else if (unit.volumes().stream().anyMatch(Entry::hasContent)) {
+            if (node != null && (!answers(node) || lacksIdsThatOthersHave(unit, node))) {
                 current.remove(spec.key());
             }
-            storedTarget(spec).ifPresent(target -> pin(spec, target));
+            storedTarget(unit).ifPresent(target -> pin(unit, spec, target));
         } else if (node != null && (!homes.isKnown() || takesFilesOver(spec))) {
-            pin(spec, node);
+            pin(unit, spec, node);
         }
     }
 
+    /** Placement would spread the members, so they are always pinned. */
+    private void placeUnheldGroup(Unit group) {
+        List<NodeId> present = group.members().stream().map(spec -> current.get(spec.key())).filter(Objects::nonNull).distinct()
+                .filter(node -> answers(node) && shortage(group, group.members(), node).isEmpty())
+                .sorted(Comparator.comparing(node -> group.members().stream()
+                        .filter(spec -> !room.mayRun(node, spec.key())).count())).toList();
+        Optional<NodeId> chosen = !homes.isKnown() ? present.stream().findFirst() : storedTarget(group)
+                .or(() -> present.stream().filter(node -> isAvailable(node) && !lacksIdsThatOthersHave(group, node)).findFirst())
+                .or(() -> nodeFor(group)).or(() -> present.stream().findFirst());
+        chosen.ifPresentOrElse(node -> {
+            destinations.put(group.key(), node);
+            group.members().forEach(spec -> pinOnceStopped(group, spec, node));
+        }, () -> keepWaiting(group.members(), homes.isKnown() ? whyNoNodeFor(group) : UNREAD));
+    }
+
+    /** The emptiest node that takes all members. */
+    private Optional<NodeId> nodeFor(Unit group) {
+        return nodes.keySet().stream().filter(node -> isAvailable(node) && shortage(group, group.members(), node).isEmpty())
+                .min(Comparator.comparing((NodeId node) -> nodeNeeds(group).isLastResort(nodes.get(node).images()))
+                        .thenComparingInt(this::takenPlaces));
+    }
+
+    private String whyNoNodeFor(Unit group) {
+        return nodes.keySet().stream().filter(this::isAvailable).max(Comparator.comparingLong(room::freeMemoryMib))
+                .flatMap(node -> shortage(group, group.members(), node))
+                .orElse("all compute nodes are down, drained or stopping")
+                + "; the " + group.members().size() + " instances that share volumes need one node";
+    }
+
     /** Such a node refuses a snapshot with owners. It may have got the instance before that was known. */
-    private boolean lacksIdsThatOthersHave(InstanceSpec spec, NodeId node) {
-        NodeNeeds needs = NodeNeeds.of(spec);
+    private boolean lacksIdsThatOthersHave(Unit unit, NodeId node) {
+        NodeNeeds needs = nodeNeeds(unit);
         return needs.isLastResort(nodes.get(node).images()) && nodes.values().stream().anyMatch(other ->
                 other.presence() == Presence.AVAILABLE && other.images().hasSubordinateIds() && other.suits(needs));
     }
@@ -131,7 +226,8 @@ final class VolumePlanner {
         return options.volumes().mounts().stream().map(VolumeMount::name).toList();
     }
 
-    private void pin(InstanceSpec spec, NodeId node) {
+    private void pin(Unit unit, InstanceSpec spec, NodeId node) {
+        destinations.put(unit.key(), node);
         plan.pinned().put(spec.key(), node);
         current.put(spec.key(), node);
         if (room.fits(node, needs(spec))) {
@@ -139,83 +235,121 @@ final class VolumePlanner {
         }
     }
 
-    private void keepWaiting(InstanceSpec spec, String why) {
-        plan.waiting().put(spec.key(), why);
-        current.remove(spec.key());
+    private void keepWaiting(List<InstanceSpec> instances, String why) {
+        for (InstanceSpec spec : instances) {
+            plan.waiting().put(spec.key(), why);
+            current.remove(spec.key());
+        }
     }
 
-    /** What the node lacks to have the instance. */
-    private Optional<String> shortage(InstanceSpec spec, NodeId id) {
+    /** What the node lacks to have these instances of the unit. */
+    private Optional<String> shortage(Unit unit, List<InstanceSpec> instances, NodeId id) {
         ComputeNode node = nodes.get(id);
-        if (!node.suits(nodeNeeds(spec))) {
-            return Optional.of(id.value() + NodeNeeds.UNSUITED + node.problem(nodeNeeds(spec)));
+        if (!node.suits(nodeNeeds(unit))) {
+            return Optional.of(id.value() + NodeNeeds.UNSUITED + node.problem(nodeNeeds(unit)));
         }
-        if (room.mayRun(id, spec.key())) {
+        List<InstanceSpec> arriving = instances.stream().filter(spec -> !room.mayRun(id, spec.key())).toList();
+        if (arriving.isEmpty()) {
             return Optional.empty();
         }
-        int taken = Collections.frequency(current.values(), id) + Collections.frequency(plan.targets().values(), id);
-        if (node.maxInstances() > 0 && taken >= node.maxInstances()) {
-            return Optional.of(InstanceInfo.NO_PLACE + id.value() + " runs " + taken + " instances, which is its limit");
+        int taken = takenPlaces(id);
+        long wanted = arriving.stream().filter(spec -> !id.equals(current.get(spec.key()))).count();
+        if (node.maxInstances() > 0 && taken + wanted > node.maxInstances()) {
+            return Optional.of(InstanceInfo.NO_PLACE + id.value() + " runs " + taken + " instances, "
+                    + (taken >= node.maxInstances() ? "which is its limit" : "and its limit is " + node.maxInstances()));
         }
-        return room.fits(id, needs(spec)) ? Optional.empty() : Optional.of(room.lack(List.of(id), needs(spec)));
+        return lack(instances, id);
     }
 
-    private NodeNeeds nodeNeeds(InstanceSpec spec) {
-        NodeNeeds needs = NodeNeeds.of(spec);
-        return mainHolder(spec).map(nodes::get).map(holder -> needs.leaving(holder.images())).orElse(needs);
+    /** The memory or CPU that the node lacks for all of these. */
+    private Optional<String> lack(List<InstanceSpec> instances, NodeId node) {
+        CapacityLedger trial = room.copy();
+        for (InstanceSpec spec : instances) {
+            if (!trial.fits(node, needs(spec))) {
+                return Optional.of(trial.lack(List.of(node), needs(spec)));
+            }
+            trial.take(node, needs(spec));
+        }
+        return Optional.empty();
+    }
+
+    private int takenPlaces(NodeId node) {
+        return Collections.frequency(current.values(), node) + Collections.frequency(plan.targets().values(), node);
+    }
+
+    private NodeNeeds nodeNeeds(Unit unit) {
+        NodeNeeds needs = unit.members().stream().map(NodeNeeds::of).reduce(NodeNeeds::and).orElseThrow();
+        return mainHolder(unit).map(nodes::get).map(holder -> needs.leaving(holder.images())).orElse(needs);
     }
 
     private boolean answers(NodeId node) {
         return nodes.containsKey(node) && nodes.get(node).presence() != Presence.UNREACHABLE;
     }
 
-    private boolean mustMove(InstanceSpec spec) {
-        return mainHolder(spec).filter(fleet.drained()::contains).isPresent() && awayVolume(spec).isEmpty();
+    private boolean isAvailable(NodeId node) {
+        return nodes.containsKey(node) && nodes.get(node).presence() == Presence.AVAILABLE;
     }
 
-    /** The target in the records, while it can take the instance. */
-    private Optional<NodeId> storedTarget(InstanceSpec spec) {
-        return homes.of(spec).stream().map(entry -> entry.home().moveTarget()).filter(name -> !name.isEmpty()).map(NodeId::new)
-                .filter(node -> nodes.containsKey(node) && nodes.get(node).presence() == Presence.AVAILABLE)
-                .filter(node -> shortage(spec, node).isEmpty()).findFirst();
+    private boolean mustMove(Unit unit) {
+        return mainHolder(unit).filter(fleet.drained()::contains).isPresent() && awayVolume(unit).isEmpty();
     }
 
-    private void chooseTarget(InstanceSpec spec) {
-        Optional<Entry> lost = held(spec).stream().filter(entry -> !entry.home().lost().isEmpty()).findFirst();
+    /** The target in the records, while it can take the unit. */
+    private Optional<NodeId> storedTarget(Unit unit) {
+        return unit.volumes().stream().map(entry -> entry.home().moveTarget()).filter(name -> !name.isEmpty()).map(NodeId::new)
+                .filter(node -> isAvailable(node) && shortage(unit, unit.members(), node).isEmpty()).findFirst();
+    }
+
+    private void chooseTarget(Unit unit) {
+        Optional<Entry> lost = unit.held().stream().filter(entry -> !entry.home().lost().isEmpty()).findFirst();
         if (lost.isPresent()) {
-            plan.stuck().put(spec.key(), "its volume is lost; " + lost.get().textOfFailover());
+            noteStuck(unit, "its volume is lost; " + lost.get().textOfFailover());
             return;
         }
-        if (takesFilesOver(spec) && plan.pinned().containsKey(spec.key())) {
-            plan.stuck().put(spec.key(), "the update that gives it a new volume has to end first");
+        if (unit.members().stream().anyMatch(spec -> takesFilesOver(spec) && plan.pinned().containsKey(spec.key()))) {
+            noteStuck(unit, "the update that gives it a new volume has to end first");
             return;
         }
-        storedTarget(spec).or(() -> newTarget(spec)).ifPresent(target -> {
-            plan.targets().put(spec.key(), target);
-            room.take(target, needs(spec));
+        storedTarget(unit).or(() -> newTarget(unit)).ifPresent(target -> {
+            destinations.put(unit.key(), target);
+            for (InstanceSpec spec : unit.members()) {
+                plan.targets().put(spec.key(), target);
+                room.take(target, needs(spec));
+            }
         });
     }
 
-    private Optional<NodeId> newTarget(InstanceSpec spec) {
+    private Optional<NodeId> newTarget(Unit unit) {
+        if (unit.key().isGroup()) {
+            Optional<NodeId> target = nodeFor(unit);
+            if (target.isEmpty()) {
+                noteStuck(unit, whyNoNodeFor(unit));
+            }
+            return target;
+        }
         Map<InstanceKey, NodeId> others = new HashMap<>(current);
         others.putAll(plan.targets());
-        others.remove(spec.key());
+        others.remove(unit.key());
         SortedSet<InstanceKey> keys = new TreeSet<>(others.keySet());
-        keys.add(spec.key());
-        Placement.Result result = Placement.place(
-                keys, key -> nodeNeeds(specs.get(key)), others, nodes.values(), room.copy(), key -> needs(specs.get(key)));
-        Optional.ofNullable(result.unplaced().get(spec.key())).ifPresent(why -> plan.stuck().put(spec.key(), why));
-        return Optional.ofNullable(result.placed().get(spec.key()));
+        keys.add(unit.key());
+        Placement.Result result = Placement.place(keys,
+                key -> key.equals(unit.key()) ? nodeNeeds(unit) : NodeNeeds.of(specs.get(key)), others, nodes.values(),
+                room.copy(), key -> needs(specs.get(key)));
+        Optional.ofNullable(result.unplaced().get(unit.key())).ifPresent(why -> noteStuck(unit, why));
+        return Optional.ofNullable(result.placed().get(unit.key()));
     }
 
-    private Optional<String> targetOf(Entry entry) {
-        InstanceSpec spec = specs.get(entry.instance());
-        if (spec == null || !homes.of(spec).contains(entry)) {
+    private void noteStuck(Unit unit, String why) {
+        unit.members().forEach(spec -> plan.stuck().put(spec.key(), why));
+    }
+
+    /** @param unit null if no instance needs the volume */
+    private Optional<String> targetOf(Entry entry, Unit unit) {
+        if (unit == null) {
             return Optional.of("").filter(none -> entry.isHeld() && fleet.drained().contains(entry.holder()));
         }
-        Optional<NodeId> target = Optional.ofNullable(plan.targets().getOrDefault(spec.key(), plan.pinned().get(spec.key())));
         // A released volume forgets a target that its instance does not go to.
-        return target.map(NodeId::value)
+        return Optional.ofNullable(destinations.get(unit.key())).map(NodeId::value)
                 .filter(node -> entry.isHeld() ? !node.equals(entry.home().node()) : node.equals(entry.home().moveTarget()));
     }
 

@@ -3,19 +3,22 @@ package io.lazuli.fabric.controller;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.controller.VolumeHomes.Entry;
 import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.VolumeDeclarations;
 import io.lazuli.fabric.job.VolumeSite;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.role.RoleSpec;
-import io.lazuli.spec.role.VolumeOptions;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Finds the nodes for runs with volumes in the newest plan. Pure. */
 final class VolumeSites {
@@ -29,25 +32,44 @@ final class VolumeSites {
             Map<InstanceKey, InstanceSpec> desired = state.desiredInstances().stream().filter(InstanceSpec::hasVolumes)
                     .collect(Collectors.toMap(InstanceSpec::key, spec -> spec));
             for (RoleSpec role : state.rolesOfAllVersions()) {
-                VolumeOptions volumes = role.options().volumes();
-                int count = volumes.hasMounts() && volumes.ownerRole().isEmpty() ? Math.max(1, role.instances()) : 0;
-                IntStream.range(0, count).mapToObj(index -> new InstanceKey(state.name(), role.name(), index)).forEach(key ->
-                        siteOf(fleet, key, volumes, Optional.ofNullable(desired.get(key)))
-                                .ifPresent(site -> sites.put(key, site)));
+                ownersOf(state, role).forEach(key -> siteOf(fleet, key, fleet.homes().of(key, role.options().volumes()),
+                        Stream.ofNullable(desired.get(key)).toList()).ifPresent(site -> sites.put(key, site)));
             }
+            addGroup(fleet, state, desired.values().stream().filter(InstanceSpec::inGroup)
+                    .sorted(Comparator.comparing(InstanceSpec::key)).toList(), sites);
         });
         return Map.copyOf(sites);
+    }
+
+    /** A job with shared volumes counts as an instance. */
+    private static Stream<InstanceKey> ownersOf(DeploymentState state, RoleSpec role) {
+        return IntStream.range(0, role.ownVolumes().isEmpty() ? 0 : Math.max(1, role.instances()))
+                .mapToObj(index -> new InstanceKey(state.name(), role.name(), index));
+    }
+
+    /** All runs of a group go to its node. One that went first would take the volumes to a node that may not suit the group. */
+    private static void addGroup(
+            Fleet fleet, DeploymentState state, List<InstanceSpec> members, Map<InstanceKey, VolumeSite> sites) {
+        List<InstanceKey> owners = VolumeDeclarations.layout(state).roles().stream().filter(RoleSpec::inGroup)
+                .flatMap(role -> ownersOf(state, role)).toList();
+        List<Entry> entries = fleet.homes().ofUnit(InstanceKey.ofGroup(state.name()), members);
+        owners.forEach(key -> siteOf(fleet, key, entries, members)
+                .or(() -> members.stream().findFirst().map(spec -> VolumeSite.nowhere(fleet.sighting(spec).whyUnplaced())))
+                .ifPresent(site -> sites.put(key, site)));
     }
 
     static boolean hasVolumes(DeploymentState state) {
         return state.rolesOfAllVersions().stream().anyMatch(role -> role.options().volumes().hasMounts());
     }
 
-    private static Optional<VolumeSite> siteOf(Fleet fleet, InstanceKey key, VolumeOptions volumes, Optional<InstanceSpec> spec) {
-        List<Entry> held = fleet.homes().of(key, volumes).stream().filter(Entry::isHeld).toList();
-        String ofMigration = spec.map(next -> obstacleToMigration(fleet, next)).orElse("");
+    /** @param desired the instances that need the volumes on their node */
+    private static Optional<VolumeSite> siteOf(Fleet fleet, InstanceKey key, List<Entry> entries, List<InstanceSpec> desired) {
+        List<Entry> held = entries.stream().filter(Entry::isHeld).toList();
+        String ofMigration = desired.stream().map(next -> obstacleToMigration(fleet, next)).filter(text -> !text.isEmpty())
+                .findFirst().orElse("");
         Optional<NodeId> node = held.stream().map(Entry::holder).findAny()
-                .or(() -> Optional.ofNullable(fleet.plan().placement().get(key)));
+                .or(() -> Stream.concat(desired.stream().map(InstanceSpec::key), Stream.of(key))
+                        .map(fleet.plan().placement()::get).filter(Objects::nonNull).findFirst());
         return obstacle(fleet, key, held).map(VolumeSite::nowhere)
                 .or(() -> node.map(found -> new VolumeSite(node, ofMigration, fleet.copiesOn(found, key).findAny().isPresent())));
     }

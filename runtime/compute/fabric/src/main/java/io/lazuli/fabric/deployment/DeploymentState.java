@@ -426,7 +426,8 @@ public record DeploymentState(
     public InstanceSpec owned(InstanceSpec spec) {
         VolumeVersion used = spec.volumeVersion();
         return spec.withTenancy(tenancy()).withTenure(tenure.number())
-                .withVolumeVersion(new VolumeVersion(used.number(), versions.dataOfVersion(used.number()), used.awaitsJobs()))
+                .withVolumeVersion(new VolumeVersion(
+                        used.number(), versions.dataOfVersion(used.number()), used.awaitsJobs(), used.awaitsRuns()))
                 .ofDeployment(createdAtMillis, allVersions().anyMatch(Version::hasSignIn));
     }
 

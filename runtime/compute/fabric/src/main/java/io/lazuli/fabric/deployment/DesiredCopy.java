@@ -36,8 +36,21 @@ public record DesiredCopy(InstanceSpec spec, int version, Use use, boolean watch
     }
 
     DesiredCopy awaitingJobs() {
-        VolumeVersion waiting = new VolumeVersion(version, spec.volumeVersion().dataOfVersion(), true);
-        return new DesiredCopy(spec.withVolumeVersion(waiting), version, use, watched, endedNodes);
+        return with(spec.volumeVersion().held());
+    }
+
+    DesiredCopy awaitingRuns() {
+        return with(new VolumeVersion(version, 0, false, true));
+    }
+
+    /** The same copy, whose volumes count as used by that version. */
+    DesiredCopy usingVolumesAs(int otherVersion) {
+        return new DesiredCopy(
+                spec.withVolumeVersion(new VolumeVersion(otherVersion, 0, false)), otherVersion, use, watched, endedNodes);
+    }
+
+    private DesiredCopy with(VolumeVersion other) {
+        return new DesiredCopy(spec.withVolumeVersion(other), version, use, watched, endedNodes);
     }
 
     DesiredCopy as(Use other, boolean isWatched) {

@@ -55,8 +55,24 @@ public record Footprint(Tenancy tenancy, int instances, long memoryMib, Set<Stri
     /** They count also while the deployment is stopped. */
     public static List<VolumeShare> volumes(DeploymentState state) {
         return state.phase() != DeploymentState.Phase.ACTIVE ? List.of() : state.rolesOfAllVersions().stream()
-                .flatMap(role -> role.ownVolumes().stream().map(mount -> VolumeShare.of(role.name(), mount, 0, role.instances())))
+                .flatMap(role -> role.ownVolumes().stream().map(mount -> mount.shared()
+                        ? VolumeShare.shared(mount, soleOwner(state, mount.name()))
+                        : VolumeShare.of(role.name(), mount, 0, role.instances())))
                 .distinct().toList();
+    }
+
+    /** A role that has the volume for itself in only one version of an update, while only the other shares it; or none. */
+    private static String soleOwner(DeploymentState state, String volume) {
+        Map<Boolean, List<Version>> bySharing = state.allVersions().collect(Collectors.partitioningBy(
+                version -> rolesWith(version, volume, true).findAny().isPresent()));
+        List<String> staying = bySharing.get(true).stream().flatMap(version -> rolesWith(version, volume, false)).toList();
+        return bySharing.get(false).stream().flatMap(version -> rolesWith(version, volume, false))
+                .filter(role -> !staying.contains(role)).findFirst().orElse("");
+    }
+
+    private static Stream<String> rolesWith(Version version, String volume, boolean shared) {
+        return version.roles().stream().filter(role -> role.ownVolumes().stream()
+                .anyMatch(mount -> mount.name().equals(volume) && mount.shared() == shared)).map(RoleSpec::name);
     }
 
     public static int instances(DeploymentState state) {

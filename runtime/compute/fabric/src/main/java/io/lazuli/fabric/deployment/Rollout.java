@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * <p>A role whose volumes are migrated stops before the jobs, and all its instances start in the first step. So its old code
  * meets the migrated data only if the update is undone. A role that a job depends on is replaced before that job, with all its
- * instances at once.
+ * instances at once. The roles that share volumes all change in the first step ({@link GroupUpdate}).
  */
 final class Rollout {
 
@@ -34,6 +34,7 @@ final class Rollout {
     private static final int SIGN_IN_STEP = LAST_STEP - 1;
 
     private final Update update;
+    private final GroupUpdate group;
     private final Set<String> migratedRoles;
     private final Set<String> awaitedRoles;
     private final Set<String> earlyRoles;
@@ -45,32 +46,43 @@ final class Rollout {
 
     Rollout(String deployment, Version current, Update update) {
         this.update = update;
+        this.group = new GroupUpdate(current, update);
         this.migratedRoles = update.migratedRoles(current);
         this.awaitedRoles = update.awaitedRoles(current);
         this.earlyRoles = update.earlyRoles(current);
-        this.newCopies = update.target().copies(deployment);
-        this.oldCopies = update.stage() == UpdateStage.REVERTING ? current.copies(deployment)
-                : current.copies(deployment).stream().filter(copy -> !isMigrated(copy)).map(this::renumbered).toList();
+        boolean endsGroup = group.endsFormerGroup();
+        this.newCopies = update.target().copies(deployment).stream()
+                .map(copy -> endsGroup && copy.spec().inGroup() ? copy.awaitingRuns() : copy).toList();
+        List<DesiredCopy> former = current.copies(deployment).stream().filter(copy -> !endsGroup || !isOfGroup(copy)).toList();
+        this.oldCopies = update.stage() == UpdateStage.REVERTING ? former
+                : former.stream().filter(copy -> !isMigrated(copy)).map(this::renumbered).toList();
         oldCopies.stream().filter(this::rolls).forEach(copy -> rolling.put(copy.spec().key(), copy));
         boolean callersLackSecret = !current.hasSignIn();
         for (DesiredCopy copy : newCopies) {
             DesiredCopy old = rolling.get(copy.spec().key());
             if (rolls(copy) && (old == null || old.spec().generation() != copy.spec().generation())) {
-                int step = current.role(copy.spec().key().role()).isEmpty() || isMigrated(copy) || isEarly(copy) ? 0
-                        : callersLackSecret && copy.spec().options().hasSignIn() ? SIGN_IN_STEP : stepOf(copy);
+                int step = current.role(copy.spec().key().role()).isEmpty() || isMigrated(copy) || isEarly(copy)
+                        || isOfGroup(copy) ? 0 : callersLackSecret && copy.spec().options().hasSignIn() ? SIGN_IN_STEP : stepOf(copy);
                 newCopiesByStep.computeIfAbsent(step, first -> new ArrayList<>()).add(copy);
             }
         }
     }
 
-    /** An unchanged image gets the new version number at once, so its volumes have their snapshot before new code uses it. */
+    /** An unchanged image or group gets the new version number at once, so it has its snapshot before new code uses it. */
     private DesiredCopy renumbered(DesiredCopy old) {
+        if (old.spec().inGroup() && rolls(old) && group.hasSwitched()) {
+            return old.usingVolumesAs(update.target().number());
+        }
         boolean due = isEarly(old) || (rolls(old) && old.spec().options().hasImage() && old.spec().hasVolumes());
         return !due ? old : newCopies.stream().filter(copy -> copy.spec().copy().equals(old.spec().copy())).findAny().orElse(old);
     }
 
     private boolean isMigrated(DesiredCopy copy) {
         return migratedRoles.contains(copy.spec().key().role());
+    }
+
+    private boolean isOfGroup(DesiredCopy copy) {
+        return group.roles().contains(copy.spec().key().role());
     }
 
     private boolean isEarly(DesiredCopy copy) {
@@ -120,7 +132,9 @@ final class Rollout {
                 copies.add(old.as(Use.OUTGOING, false));
             }
         }
-        newCopies.stream().filter(this::isMigrated).map(DesiredCopy::awaitingJobs).forEach(copies::add);
+        // A role that leaves the group has no volume that could hold it back.
+        newCopies.stream().filter(copy -> isMigrated(copy) && !isEarly(copy) && copy.spec().hasVolumes())
+                .map(DesiredCopy::awaitingJobs).forEach(copies::add);
         return copies;
     }
 

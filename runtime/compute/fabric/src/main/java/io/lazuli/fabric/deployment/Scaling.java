@@ -2,12 +2,15 @@ package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.deployment.DeploymentReply.Refused;
+import io.lazuli.spec.conf.PackageLimits;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Which instance counts a deployment may be given; the one place that knows, for deploying as for scaling. */
 public final class Scaling {
@@ -30,7 +33,14 @@ public final class Scaling {
                         + "' can have 0 to " + maxInstancesPerRole + " instances, not " + count.getValue()));
             }
         }
-        return Optional.empty();
+        long volumes = roles.stream().filter(RoleSpec::inGroup).flatMap(role -> role.ownVolumes().stream()
+                .flatMap(mount -> mount.shared() ? Stream.of(mount.name())
+                        : IntStream.range(0, counts.getOrDefault(role.name(), role.instances()))
+                                .mapToObj(index -> role.name() + "/" + index + "/" + mount.name()))).distinct().count();
+        return volumes <= PackageLimits.MAX_VOLUMES_PER_GROUP ? Optional.empty()
+                : Optional.of(new Refused(FabricErrorCode.INVALID_COUNT, "the roles that share volumes can have "
+                        + PackageLimits.MAX_VOLUMES_PER_GROUP + " volumes with those of their instances, not " + volumes
+                        + "; run fewer instances, or take volumes away with --no-volume"));
     }
 
     private static Refused unknownRole(String deployment, List<RoleSpec> roles, Map<String, Integer> counts) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The way from the current version to another one.
@@ -41,10 +42,16 @@ public record Update(
         return version.databases().stream().map(DatabaseRef::database).toList();
     }
 
-    /** The roles whose volumes its {@code before-update} jobs use. */
+    /** The roles whose volumes its {@code before-update} jobs use. Beside a group that has not changed they stop nobody. */
     public Set<String> migratedRoles(Version current) {
-        return !needsMigration(current) ? Set.of() : target.beforeUpdate().stream().map(job -> job.options().volumes())
-                .filter(VolumeOptions::hasMounts).map(VolumeOptions::ownerRole).collect(Collectors.toSet());
+        if (!needsMigration(current)) {
+            return Set.of();
+        }
+        GroupUpdate group = new GroupUpdate(current, this);
+        return Stream.concat(group.roles().stream().filter(any -> group.stopsForJobs()),
+                target.beforeUpdate().stream().map(job -> job.options().volumes())
+                        .filter(volumes -> volumes.hasMounts() && !volumes.inGroup()).map(VolumeOptions::ownerRole))
+                .collect(Collectors.toSet());
     }
 
     /**

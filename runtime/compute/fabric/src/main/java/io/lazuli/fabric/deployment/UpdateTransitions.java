@@ -133,8 +133,7 @@ final class UpdateTransitions {
         }
         List<RoleSpec> goingOn = mayGoOn(current, start).stream()
                 .filter(role -> retried.isEmpty() || retried.get().readyRoles().contains(role.name())).toList();
-        Version target = AutoCounts.carried(state, current.withOnly(goingOn)
-                .successor(versions.nextNumber(), start.target(), staging, state.revision() + 1));
+        Version target = AutoCounts.carried(state, successor(current, goingOn, start));
         Update update = new Update(start.cause(), target, start.policy(), UpdateStage.MIGRATING, 0,
                 replaced.map(Update::newEventType).orElse(""), false);
         if (needsMigration(update) && !StopRules.stillMissing(state.missingSettings(), target).isEmpty()) {
@@ -146,6 +145,14 @@ final class UpdateTransitions {
         }
         return Decision.persist(new UpdateStarted(start.requestId(), needsMigration(update) ? update : rollout(update).begun(),
                 current.overrides(), nowMillis, start.dataOfVersion()));
+    }
+
+    /** If one member of the group changes, none keeps its instances. */
+    private Version successor(Version current, List<RoleSpec> goingOn, DeploymentRequest.StartUpdate start) {
+        Version next = current.withOnly(goingOn)
+                .successor(versions.nextNumber(), start.target(), start.cause() == Cause.STAGE, state.revision() + 1);
+        return goingOn.stream().anyMatch(RoleSpec::inGroup) && GroupUpdate.changesMember(current, next)
+                ? successor(current, goingOn.stream().filter(role -> !role.inGroup()).toList(), start) : next;
     }
 
     /** The roles that keep their instances if they run the same. Data returns to a volume only before a start. */

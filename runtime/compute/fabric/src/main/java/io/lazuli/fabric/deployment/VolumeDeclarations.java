@@ -1,8 +1,8 @@
 package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.DeclaredVolumes;
+import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.spec.instance.InstanceKey;
-import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleSpec;
 import io.lazuli.spec.role.ScaleRule;
 import io.lazuli.spec.role.VolumeOptions;
@@ -26,14 +26,28 @@ public final class VolumeDeclarations {
         Map<String, Set<String>> volumeRoles = new HashMap<>();
         for (RoleSpec role : active ? state.rolesOfAllVersions() : List.<RoleSpec>of()) {
             VolumeOptions volumes = role.options().volumes();
-            volumeRoles.computeIfAbsent(role.name(), name -> new HashSet<>())
-                    .add(volumes.ownerRole().isEmpty() ? role.name() : volumes.ownerRole());
-            boolean wanted = mayRun && (role.instances() > 0 || !role.scaleRule().equals(ScaleRule.NONE));
-            for (int index = 0; role.kind() != RoleKind.JOB && index < Math.max(1, role.instances()); index++) {
+            Set<String> owners = volumeRoles.computeIfAbsent(role.name(), name -> new HashSet<>());
+            owners.add(volumes.ownerRole().isEmpty() ? role.name() : volumes.ownerRole());
+            if (role.inGroup()) {
+                owners.add(InstanceKey.GROUP_ROLE);
+            }
+            boolean wanted = mayRun && (role.instances() > 0 || !role.scaleRule().equals(ScaleRule.NONE)
+                    || !role.options().job().schedule().isEmpty());
+            for (int index = 0; index < Math.max(1, role.instances()); index++) {
                 InstanceKey instance = new InstanceKey(state.name(), role.name(), index);
-                volumes.mounts().forEach(mount -> declarations.add(new DeclaredVolumes.Declaration(instance, mount, wanted)));
+                role.ownVolumes().forEach(mount -> declarations.add(new DeclaredVolumes.Declaration(
+                        mount.shared() ? InstanceKey.ofGroup(state.name()) : instance, mount, wanted)));
             }
         }
-        return new DeclaredVolumes(state.tenure().project(), state.createdAtMillis(), active, declarations, volumeRoles);
+        return new DeclaredVolumes(
+                state.tenure().project(), state.createdAtMillis(), active, declarations, volumeRoles, layout(state));
+    }
+
+    /** During an update it has the roles of the version with which the group runs, or is about to. */
+    public static VolumeLayout layout(DeploymentState state) {
+        Version version = state.update().filter(update -> new GroupUpdate(state.current(), update).hasSwitched())
+                .map(Update::target).orElseGet(state::latest);
+        return new VolumeLayout(state.name(), state.tenancy().project(), state.createdAtMillis(),
+                state.phase() == DeploymentState.Phase.ACTIVE ? version.roles() : List.of(), state.update().isPresent());
     }
 }

@@ -22,12 +22,16 @@ public final class WebRoles {
 
     /** See {@link WebRoleInfo#gapMillis}. The stop timeout counts twice: for the last requests, and for the stop. */
     public static long gapMillis(DeploymentState state, String name) {
-        List<RoleSpec> roles = state.rolesOfAllVersions().stream().filter(role -> role.name().equals(name)).toList();
-        if (roles.stream().noneMatch(role -> role.options().volumes().forbidsOverlap())) {
+        List<RoleSpec> own = state.rolesOfAllVersions().stream().filter(role -> role.name().equals(name)).toList();
+        if (own.stream().noneMatch(role -> role.options().volumes().forbidsOverlap())) {
             return 0;
         }
-        return Math.min(MAX_GAP_MILLIS, 2 * roles.stream().mapToLong(RoleSpec::stopTimeoutMillis).reduce(0, Math::max)
-                + roles.stream().mapToLong(role -> role.options().startTimeoutMillis()).reduce(MIN_START_MILLIS, Math::max));
+        // A member waits for the stop of all others, and may wait for their start.
+        if (own.stream().anyMatch(RoleSpec::inGroup)) {
+            return MAX_GAP_MILLIS;
+        }
+        return Math.min(MAX_GAP_MILLIS, 2 * own.stream().mapToLong(RoleSpec::stopTimeoutMillis).reduce(0, Math::max)
+                + own.stream().mapToLong(role -> role.options().startTimeoutMillis()).reduce(MIN_START_MILLIS, Math::max));
     }
 
     /** What gateways route now: production first, then what is staged. */
@@ -38,8 +42,8 @@ public final class WebRoles {
     }
 
     private static List<WebRoleInfo> byVersions(DeploymentState state) {
-        List<WebRoleInfo> current = of(state, state.current()).toList();
         List<WebRoleInfo> other = state.allVersions().skip(1).flatMap(next -> of(state, next)).toList();
+        List<WebRoleInfo> current = withNewMembers(state, of(state, state.current()).toList(), other);
         if (state.migrating().isPresent()) {
             Set<String> early = state.update().orElseThrow().earlyRoles(state.current());
             return merged(current, Stream.concat(namedEarly(state.migrating().get(), current, other).stream(),
@@ -52,6 +56,18 @@ public final class WebRoles {
             case SWAP -> swapping(current, other, update.stage() == UpdateStage.REVERTING).stream()
                     .map(WebRoleInfo::withoutCommands).toList();
         }).orElseGet(() -> beside(current, other));
+    }
+
+    /** A member without a successor ends with its group, so its routes go at once to the members that are new. */
+    private static List<WebRoleInfo> withNewMembers(DeploymentState state, List<WebRoleInfo> current, List<WebRoleInfo> target) {
+        Set<String> switched = state.update().map(update -> new GroupUpdate(state.current(), update))
+                .filter(GroupUpdate::endsFormerGroup).map(GroupUpdate::roles).orElse(Set.of());
+        return Stream.concat(current.stream().filter(role -> !switched.contains(role.role()) || has(target, role)),
+                target.stream().filter(role -> switched.contains(role.role()) && !has(current, role))).toList();
+    }
+
+    private static boolean has(List<WebRoleInfo> roles, WebRoleInfo like) {
+        return roles.stream().anyMatch(role -> role.role().equals(like.role()));
     }
 
     /** The dependencies of a migration start before it, and may look up any new role at their start. */

@@ -90,8 +90,10 @@ final class RoleFormat {
             }
             case Route route -> json.put("host", route.host()).put("pathPrefix", route.pathPrefix());
             case SecretRef secret -> json.put("name", secret.name()).put("version", secret.version());
-            case VolumeMount mount ->
-                    json.put("name", mount.name()).put("path", mount.path()).put("sizeBytes", mount.sizeBytes());
+            case VolumeMount mount -> {
+                json.put("name", mount.name()).put("path", mount.path()).put("sizeBytes", mount.sizeBytes());
+                yield mount.equals(mount.plain()) ? json : json.put("shared", mount.shared()).put("readOnly", mount.readOnly());
+            }
             case PublicPort port -> json.put("name", port.name()).put("port", port.port())
                     .put("proxyProtocol", port.proxyProtocol()).put("tlsHost", port.tlsHost())
                     .set("clientNetworks", toJson(port.clientNetworks()));
@@ -135,7 +137,8 @@ final class RoleFormat {
             return new SecretRef(text(json, "name"), (int) number(json, "version"));
         }
         if (type == VolumeMount.class) {
-            return new VolumeMount(text(json, "name"), text(json, "path"), number(json, "sizeBytes"));
+            return new VolumeMount(text(json, "name"), text(json, "path"), number(json, "sizeBytes"),
+                    json.path("shared").asBoolean(), json.path("readOnly").asBoolean());
         }
         if (type == PublicPort.class) {
             List<String> networks = new ArrayList<>();

@@ -72,6 +72,8 @@ final class JobPlanner {
                 .forEach(run -> stop(run, "its update was cancelled"));
         state.active().filter(run -> view.deployment().stopped() && run.cause().trigger() == Trigger.SCHEDULE && hasRoom())
                 .forEach(run -> stop(run, "the deployment was stopped"));
+        state.active().filter(run -> !run.isMigration() && view.replacesGroupOf(run.role()) && hasRoom())
+                .forEach(run -> stop(run, "an update replaces the roles that share its volumes"));
         state.active().filter(run -> run.isInteractive() && run.isStartableFor(MAX_PENDING_INTERACTIVE_MILLIS, nowMillis))
                 .filter(run -> hasRoom()).forEach(run -> stopWaiting(run, MAX_PENDING_INTERACTIVE_MILLIS));
         // Before the schedules, so that a job which is always due does not keep its migration waiting.
@@ -119,8 +121,9 @@ final class JobPlanner {
             return run.isUnchangedFor(MAX_PENDING_MIGRATION_MILLIS / 2, nowMillis)
                     ? save(run.with(run.start(), run.result(), run.log(), nowMillis)) : run;
         }
-        long limitMillis = MAX_PENDING_MIGRATION_MILLIS + view.deployment().current()
-                .role(run.role().options().volumes().ownerRole()).map(RoleSpec::stopTimeoutMillis).orElse(0L);
+        long limitMillis = MAX_PENDING_MIGRATION_MILLIS + view.deployment().roles().stream()
+                .filter(role -> role.name().equals(run.role().options().volumes().ownerRole())
+                        || (role.inGroup() && run.role().inGroup())).mapToLong(RoleSpec::stopTimeoutMillis).max().orElse(0);
         return run.isStartableFor(limitMillis, nowMillis) ? stopWaiting(run, limitMillis) : run;
     }
 

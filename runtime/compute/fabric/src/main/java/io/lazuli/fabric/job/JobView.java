@@ -3,6 +3,7 @@ package io.lazuli.fabric.job;
 import io.lazuli.fabric.api.NodeNeeds;
 import io.lazuli.fabric.api.Readiness;
 import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.GroupUpdate;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.spec.agent.RunResult;
 import io.lazuli.spec.instance.InstanceKey;
@@ -71,6 +72,7 @@ record JobView(DeploymentState deployment, JobCoordinators.Cloud cloud) {
         }
         // Runs that start together must not ask two nodes to claim one volume.
         return run.volumeOwner(name()).filter(owner -> !open.isEmpty())
+                .map(owner -> run.role().inGroup() ? InstanceKey.ofGroup(name()) : owner)
                 .map(owner -> List.of(open.get(Math.floorMod(owner.toString().hashCode(), open.size())))).orElse(open);
     }
 
@@ -91,7 +93,12 @@ record JobView(DeploymentState deployment, JobCoordinators.Cloud cloud) {
     /** Whether the update under way migrates the volumes that a run of this role uses, or has migrated them. */
     boolean migratesVolumesOf(RoleSpec role) {
         return deployment.update().filter(update -> update.migratedRoles(deployment.current())
-                .contains(role.options().volumes().ownerRole())).isPresent();
+                .contains(role.options().volumes().ownerRole())).isPresent() || replacesGroupOf(role);
+    }
+
+    /** Whether the update under way replaces the roles with which a run of this role shares volumes. */
+    boolean replacesGroupOf(RoleSpec role) {
+        return deployment.update().filter(update -> new GroupUpdate(deployment.current(), update).endsRunsOf(role)).isPresent();
     }
 
     /** The same result, which says what is missing if the run waits for room, a volume or a role. */

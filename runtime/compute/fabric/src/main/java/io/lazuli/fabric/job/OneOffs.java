@@ -44,7 +44,7 @@ final class OneOffs {
     static Optional<String> objection(String deployment, RoleSpec role, List<String> words) {
         String run = "'lazuli run " + deployment + "/" + role.name() + " -- ";
         boolean image = role.options().hasOwnImage();
-        if (image && words.isEmpty() && !role.ownVolumes().isEmpty()) {
+        if (image && words.isEmpty() && role.kind() != RoleKind.JOB && !role.ownVolumes().isEmpty()) {
             return Optional.of("the image of role '" + role.name() + "' would run twice on one volume; " + run
                     + "COMMAND' runs another command of it");
         }

@@ -2,6 +2,7 @@ package io.lazuli.fabric.job;
 
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.VolumeMount;
 import io.lazuli.spec.role.VolumeOptions;
 import java.util.List;
 import java.util.Optional;
@@ -18,10 +19,15 @@ final class RunVolumes {
                 : Math.max(1, version.role(ownerOf(role)).map(RoleSpec::instances).orElse(0));
     }
 
-    /** A job with volumes occurs once for each instance of their role. */
+    /** A job with volumes occurs once for each instance of their role, unless all are shared. */
     static List<RoleSpec> migrationsOf(Version version) {
         return version.beforeUpdate().stream()
-                .flatMap(job -> IntStream.range(0, ownerCount(version, job)).mapToObj(index -> ofInstance(job, index))).toList();
+                .flatMap(job -> IntStream.range(0, hasOnlySharedVolumes(job) ? 1 : ownerCount(version, job))
+                        .mapToObj(index -> ofInstance(job, index))).toList();
+    }
+
+    private static boolean hasOnlySharedVolumes(RoleSpec job) {
+        return job.options().volumes().mounts().stream().allMatch(VolumeMount::shared);
     }
 
     static RoleSpec ofInstance(RoleSpec role, int index) {

@@ -173,7 +173,8 @@ public record DeploymentRoutes(
     }
 
     static List<Deployment.DeclaredVolume> declared(List<VolumeMount> mounts) {
-        return mounts.stream().map(one -> new Deployment.DeclaredVolume(one.name(), one.path(), one.sizeBytes())).toList();
+        return mounts.stream().map(one -> new Deployment.DeclaredVolume(one.name(), one.path(), one.sizeBytes(),
+                one.shared() ? true : null, one.readOnly() ? true : null)).toList();
     }
 
     private static List<Deployment.DeclaredPort> portsOf(String deployment, RoleInfo role) {

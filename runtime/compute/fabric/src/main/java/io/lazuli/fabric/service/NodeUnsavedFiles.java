@@ -34,7 +34,9 @@ public final class NodeUnsavedFiles implements Service {
         LossOutbox outbox = new LossOutbox(NodeRoles.hostDirectory(node).resolve("losses"), node.require(LossOutbox.Sink.class));
         UnsavedFiles files = new UnsavedFiles(node.place().directory().toAbsolutePath(),
                 HostSettings.of(node.config(), Optional.empty()).logMaxBytes(), outbox,
-                (instance, beforeMillis) -> volumes.of(instance).stream()
+                (instance, beforeMillis) -> volumes.of(instance.deployment()).stream()
+                        .filter(volume -> volume.instance().equals(instance)
+                                || (volume.isShared() && volume.users().contains(instance.role())))
                         .filter(volume -> !volume.retention().deleted() && volume.createdAtMillis() < beforeMillis)
                         .map(volume -> volume.mount().name()).collect(Collectors.toSet()),
                 node.clock());

@@ -2,17 +2,53 @@ package io.lazuli.fabric.volume;
 
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.role.VolumeMount;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The stored record of one volume of one instance. The names of all components are stored.
+ * The stored record of one volume. The names of all components are stored.
  *
  * @param id 32 hex digits, never used again
- * @param mount as the last instance had it
+ * @param instance that has it, or the group if it is shared
+ * @param mount as the last instance had it, without what holds for only one role
+ * @param sharing empty unless it belongs to a group, or has been shared
  */
 public record Volume(String id, InstanceKey instance, VolumeMount mount, long createdAtMillis, Owner owner, VolumeHome home,
-        VolumeHistory history, Usage usage, Optional<VolumeOrder> order, Retention retention) {
+        VolumeHistory history, Usage usage, Optional<VolumeOrder> order, Retention retention, Optional<Sharing> sharing) {
+
+    private static final String REPLACED_PREFIX = "replaced-";
+    private static final int REPLACED_ID_CHARS = 8;
+
+    public Volume {
+        // Earlier releases store none.
+        sharing = Objects.requireNonNullElse(sharing, Optional.empty());
+    }
+
+    /** One that belongs to no group, unless it is the group's own. */
+    public Volume(String id, InstanceKey instance, VolumeMount mount, long createdAtMillis, Owner owner, VolumeHome home,
+            VolumeHistory history, Usage usage, Optional<VolumeOrder> order, Retention retention) {
+        this(id, instance, mount.plain(), createdAtMillis, owner, home, history, usage, order, retention, Optional.empty());
+    }
+
+    /**
+     * What {@link Regrouping} has noted.
+     *
+     * @param grouped whether its role mounts a shared volume
+     * @param users the roles that have mounted it last; empty if it was never shared
+     * @param formerOwner the instance that had it before it was shared; empty if none had
+     * @param unused whether a version has come to run without it. Then only its users get it again
+     */
+    public record Sharing(boolean grouped, List<String> users, String formerOwner, boolean unused) {
+
+        public static final Sharing NONE = new Sharing(false, List.of(), "", false);
+        public static final Sharing GROUPED = new Sharing(true, List.of(), "", false);
+
+        public Sharing {
+            users = List.copyOf(users);
+        }
+    }
 
     /**
      * The deployment that has used it last.
@@ -56,6 +92,36 @@ public record Volume(String id, InstanceKey instance, VolumeMount mount, long cr
         return instance + "/" + mount.name();
     }
 
+    /** As {@code --volume} names it. */
+    public String flagName() {
+        return (isShared() ? "" : instance.role() + ".") + mount.name();
+    }
+
+    public boolean isShared() {
+        return instance.isGroup();
+    }
+
+    /** Whether it is shared or has been. It then follows its name from role to role. */
+    public boolean wasShared() {
+        return isShared() || !users().isEmpty();
+    }
+
+    /** See {@link Sharing#users}. */
+    public List<String> users() {
+        return sharing.orElse(Sharing.NONE).users();
+    }
+
+    /** The instance or group whose keeper has it. The volumes of one unit lie on one node, and get their snapshots together. */
+    public InstanceKey unit() {
+        return sharing.orElse(Sharing.NONE).grouped() ? InstanceKey.ofGroup(instance.deployment()) : instance;
+    }
+
+    /** With all its snapshots under a name that no role has. */
+    public Volume setAside() {
+        return withMount(new VolumeMount(REPLACED_PREFIX + id.substring(0, REPLACED_ID_CHARS), mount.path(), mount.sizeBytes()))
+                .withSharing(Sharing.NONE);
+    }
+
     public boolean isDeleted() {
         return retention.deleted();
     }
@@ -96,31 +162,40 @@ public record Volume(String id, InstanceKey instance, VolumeMount mount, long cr
                 .withHome(home.released()).withUsage(new Usage(root.lengthBytes(), 0, 0, ""))).orElse(saved);
     }
 
+    Volume withInstance(InstanceKey other) {
+        return new Volume(id, other, mount, createdAtMillis, owner, home, history, usage, order, retention, sharing);
+    }
+
+    public Volume withSharing(Sharing other) {
+        return new Volume(id, instance, mount, createdAtMillis, owner, home, history, usage, order, retention,
+                Optional.of(other).filter(noted -> !noted.equals(Sharing.NONE)));
+    }
+
     public Volume withMount(VolumeMount other) {
-        return new Volume(id, instance, other, createdAtMillis, owner, home, history, usage, order, retention);
+        return new Volume(id, instance, other.plain(), createdAtMillis, owner, home, history, usage, order, retention, sharing);
     }
 
     public Volume withOwner(Owner other) {
-        return new Volume(id, instance, mount, createdAtMillis, other, home, history, usage, order, retention);
+        return new Volume(id, instance, mount, createdAtMillis, other, home, history, usage, order, retention, sharing);
     }
 
     public Volume withHome(VolumeHome other) {
-        return new Volume(id, instance, mount, createdAtMillis, owner, other, history, usage, order, retention);
+        return new Volume(id, instance, mount, createdAtMillis, owner, other, history, usage, order, retention, sharing);
     }
 
     public Volume withHistory(VolumeHistory other) {
-        return new Volume(id, instance, mount, createdAtMillis, owner, home, other, usage, order, retention);
+        return new Volume(id, instance, mount, createdAtMillis, owner, home, other, usage, order, retention, sharing);
     }
 
     public Volume withUsage(Usage other) {
-        return new Volume(id, instance, mount, createdAtMillis, owner, home, history, other, order, retention);
+        return new Volume(id, instance, mount, createdAtMillis, owner, home, history, other, order, retention, sharing);
     }
 
     public Volume withOrder(Optional<VolumeOrder> other) {
-        return new Volume(id, instance, mount, createdAtMillis, owner, home, history, usage, other, retention);
+        return new Volume(id, instance, mount, createdAtMillis, owner, home, history, usage, other, retention, sharing);
     }
 
     public Volume withRetention(Retention other) {
-        return new Volume(id, instance, mount, createdAtMillis, owner, home, history, usage, order, other);
+        return new Volume(id, instance, mount, createdAtMillis, owner, home, history, usage, order, other, sharing);
     }
 }

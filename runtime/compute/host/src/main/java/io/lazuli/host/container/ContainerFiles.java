@@ -126,12 +126,59 @@ public final class ContainerFiles implements ServiceEntrypoint.ImageFiles {
                         + " else chmod 755 " + target + "; fi");
     }
 
-    /** What the node's user owns there becomes the image user's. */
+    /**
+     * Lets a member of a group give a shared volume its first files, or else the owner of its directory. A directory of root that
+     * is empty replaces no other owner, and a volume that is nobody's goes to a user who writes and is not root.
+     *
+     * @param empty whether the volume is new, and has no files yet
+     */
+    public void offer(VolumeMount mount, Path volume, boolean empty) throws IOException {
+        String source = quote(ROOT + mountPoint(mount.path()));
+        String target = quote(volume.toAbsolutePath());
+        boolean takesIt = ids.hasSubordinateIds() && user.uid() != 0 && !mount.readOnly();
+        shell.run("volume '" + mount.name() + "' cannot be filled from the image",
+                "if " + empty + " && [ -d " + source + " ]; then if [ -O " + target + " ] || " + hasEntries(source)
+                        + " || [ \"$(stat -c %u " + source + ")\" != " + ids.inside(0) + " ]; then cp -a " + source + "/. "
+                        + target + "; fi; elif [ -O " + target + " ]; then " + (empty ? "chmod 755 " + target : ":")
+                        + (takesIt ? " && chown " + owner(user.uid(), user.gid()) + " " + target : "") + "; fi");
+    }
+
+    /** Whether the directory has no entries. The node may be unable to read it. */
+    public boolean isEmpty(Path volume) throws IOException {
+        return !holds(hasEntries(quote(volume.toAbsolutePath())));
+    }
+
+    /** Whether the directory has yet to get a user of an image. */
+    public boolean belongsToNode(Path volume) throws IOException {
+        return ids.hasSubordinateIds() && holds("[ -O " + quote(volume.toAbsolutePath()) + " ]");
+    }
+
+    private static String hasEntries(String directory) {
+        return "[ -n \"$(find " + directory + " -mindepth 1 -maxdepth 1 -printf x -quit)\" ]";
+    }
+
+    private boolean holds(String condition) throws IOException {
+        return !shell.run("a volume cannot be examined", "if " + condition + "; then echo yes; fi").isBlank();
+    }
+
+    /** Gives what the node's user owns in a shared volume to the owner of its directory. That is root, if it is nobody else. */
+    public void adoptFilesOfNode(Path volume) throws IOException {
+        String target = quote(volume.toAbsolutePath());
+        if (ids.hasSubordinateIds()) {
+            shell.run("the owners of a volume cannot be set",
+                    "if [ -O " + target + " ]; then chown " + owner(0, 0) + " " + target + "; fi",
+                    "chown -hRP --from=+0 --reference=" + target + " " + target);
+        }
+    }
+
+    /** What the node's user owns there becomes the image user's, unless the volume is shared. */
     public void mountVolume(VolumeMount mount, Path volume) throws IOException {
         String point = stage(mount.path());
         shell.run("volume '" + mount.name() + "' cannot be mounted", "mkdir " + point,
                 "mount -n --bind " + quote(volume.toAbsolutePath()) + " " + point,
-                ids.hasSubordinateIds() ? "chown -hRP --from=+0 " + owner(user.uid(), user.gid()) + " " + point : ":");
+                ids.hasSubordinateIds() && !mount.shared()
+                        ? "chown -hRP --from=+0 " + owner(user.uid(), user.gid()) + " " + point : ":",
+                mount.readOnly() ? "mount -n -o remount,bind,ro " + point : ":");
     }
 
     /** Shows a directory of the node, and gives it to the container's root. What is in it keeps its owners. */

@@ -8,7 +8,8 @@ import java.util.Set;
 /**
  * Whose files a working directory has.
  *
- * @param role empty for the current directory of the deployment's role hosts, which they share
+ * @param role empty for the current directory of the deployment's role hosts, which they share. A shared volume has the
+ *     name of the group
  */
 public record FileOwner(String deployment, String role) {
 
@@ -18,7 +19,12 @@ public record FileOwner(String deployment, String role) {
 
     public boolean includes(InstanceSpec spec) {
         return spec.key().deployment().equals(deployment)
-                && (isShared() ? spec.isolation() == Isolation.SERVICE : spec.key().role().equals(role));
+                && (isShared() ? spec.isolation() == Isolation.SERVICE
+                        : isGroup() ? spec.inGroup() : spec.key().role().equals(role));
+    }
+
+    private boolean isGroup() {
+        return role.equals(InstanceKey.GROUP_ROLE);
     }
 
     /** Its files stay when its instances end. */
@@ -28,12 +34,15 @@ public record FileOwner(String deployment, String role) {
 
     /** Below the node's data directory. */
     String place(Set<InstanceKey> withVolumes) {
+        if (isGroup()) {
+            return "shared volumes";
+        }
         return isShared() ? "host/work/" + deployment : "host/instances/" + deployment + "." + role + ".*"
                 + (withVolumes.stream().map(FileOwner::of).anyMatch(this::equals) ? " and in volumes" : "");
     }
 
     @Override
     public String toString() {
-        return isShared() ? "a role of deployment " + deployment : "role " + deployment + "/" + role;
+        return isShared() || isGroup() ? "a role of deployment " + deployment : "role " + deployment + "/" + role;
     }
 }

@@ -69,7 +69,7 @@ final class ImageProgram implements Program {
             profileWrapper = options.holdsApplication() ? image.config().entrypoint()
                     : options.startsWithProfile() ? options.process().entrypoint() : List.of();
             furnish(files);
-            run.volumes().attach(files, run.log());
+            run.volumes().attach(files, new SharedImageVolumes(code, network, files), run.log());
             if (code.place().port() != 0) {
                 network.serve(code.place().port());
             }

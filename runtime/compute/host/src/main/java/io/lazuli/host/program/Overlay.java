@@ -4,7 +4,6 @@ import static io.lazuli.kernel.config.ShellQuoting.quote;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -17,9 +16,18 @@ import java.util.stream.Collectors;
  *
  * @param tree is never written
  * @param scratch an empty directory for the kernel, on the file system of {@code directory}
- * @param binds the directories that are mounted on top, by their mount points
+ * @param binds the directories that are mounted on top
  */
-record Overlay(Path tree, Path directory, Path scratch, Map<Path, Path> binds) {
+record Overlay(Path tree, Path directory, Path scratch, List<Bind> binds) {
+
+    record Bind(Path source, Path point, boolean readOnly) {
+
+        private String commands() {
+            String target = quote(point.toString());
+            return "mount -n --bind " + quote(source.toString()) + " " + target + " && "
+                    + (readOnly ? "mount -n -o remount,bind,ro " + target + " && " : "");
+        }
+    }
 
     private static final String NAME = "lazuli-overlay";
     /**
@@ -43,17 +51,16 @@ record Overlay(Path tree, Path directory, Path scratch, Map<Path, Path> binds) {
             """;
 
     Overlay(Path tree, Path directory, Path scratch) {
-        this(tree, directory, scratch, Map.of());
+        this(tree, directory, scratch, List.of());
     }
 
-    Overlay with(Map<Path, Path> otherBinds) {
+    Overlay with(List<Bind> otherBinds) {
         return new Overlay(tree, directory, scratch, otherBinds);
     }
 
     /** The words that run the command after them in the overlay. */
     List<String> prefix() {
-        String mount = binds.entrySet().stream().map(bind -> "mount -n --bind " + quote(bind.getValue().toString()) + " "
-                + quote(bind.getKey().toString()) + " && ").collect(Collectors.joining("", MOUNT, "exec \"$@\""));
+        String mount = binds.stream().map(Bind::commands).collect(Collectors.joining("", MOUNT, "exec \"$@\""));
         return List.of("/bin/sh", "-c", UNSHARE, NAME, mount, tree.toString(), directory.toString(), scratch.toString());
     }
 }

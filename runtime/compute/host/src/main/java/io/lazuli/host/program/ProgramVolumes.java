@@ -154,9 +154,11 @@ public final class ProgramVolumes {
                 .map(next -> newMounts(old, next)).filter(mounts -> !mounts.isEmpty()).findFirst().orElse(List.of());
     }
 
+    /** The files of several instances are never merged, so a shared volume takes over none. */
     private static List<VolumeMount> newMounts(InstanceSpec old, InstanceSpec next) {
-        return next.options().volumes().mounts().stream().filter(mount -> old.options().volumes().mounts().stream()
-                .noneMatch(had -> (mount.path() + "/").startsWith(had.path() + "/"))).toList();
+        return next.options().volumes().mounts().stream().filter(mount -> !mount.shared())
+                .filter(mount -> old.options().volumes().mounts().stream()
+                        .noneMatch(had -> (mount.path() + "/").startsWith(had.path() + "/"))).toList();
     }
 
     Takeovers takeovers() {

@@ -9,7 +9,9 @@ import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.room.ResourceConsumer;
 import io.lazuli.host.sandbox.Sandbox;
 import io.lazuli.host.volume.InstanceVolumes;
+import io.lazuli.host.volume.InstanceVolumes.Member;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.VolumeMount;
@@ -24,6 +26,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The volumes of one run of a program. A run without any has this too, because a new volume may take over its files. It is for
@@ -81,7 +85,7 @@ public final class RunVolumes {
     }
 
     /** Waits for the volumes, and mounts them in a container. {@link #release} gives them back. */
-    void attach(ContainerFiles files, InstanceLog log) throws IOException, InterruptedException {
+    void attach(ContainerFiles files, SharedImageVolumes shared, InstanceLog log) throws IOException, InterruptedException {
         if (!spec.hasVolumes() && !node.hasPredecessor(this)) {
             return;
         }
@@ -89,7 +93,7 @@ public final class RunVolumes {
         try {
             awaitPredecessor();
             if (spec.hasVolumes()) {
-                InstanceVolumes.Attachment acquired = acquire(files::seed, log);
+                InstanceVolumes.Attachment acquired = acquire(files::seed, shared::prepare, log);
                 for (VolumeMount mount : spec.options().volumes().mounts()) {
                     files.mountVolume(mount, acquired.directoryOf(mount));
                 }
@@ -113,27 +117,49 @@ public final class RunVolumes {
             throw new StartFailure(StartFailure.Kind.LASTING, "volumes need Linux");
         }
         mounts = Optional.of(new VolumeMounts(spec.options().volumes().mounts(), files, sandbox));
-        return mounts.get().mount(acquire((mount, directory) -> seed(mount, directory, files, log), log));
+        return mounts.get().mount(acquire((mount, directory) -> seed(mount, directory, files, log),
+                (mount, directory, empty, members) -> {
+                    if (empty) {
+                        seedShared(Stream.concat(members.get().stream().map(Member::mount), Stream.of(mount)).toList(),
+                                directory, files);
+                    }
+                }, log));
+    }
+
+    /** All programs have the same package, so this run finds the files of each member. */
+    private void seedShared(List<VolumeMount> mounts, Path directory, RunFiles files) throws IOException {
+        for (VolumeMount mount : mounts) {
+            if (DurableFiles.list(directory).isEmpty()) {
+                seedFromPackage(mount, directory, files);
+            }
+        }
+    }
+
+    private void seedFromPackage(VolumeMount mount, Path directory, RunFiles files) throws IOException {
+        if (mount.isInPackage() && Files.isDirectory(files.find(mount.path()))) {
+            SeedCopy.copy(files.content(), Optional.empty(), mount.path(), directory, () -> cancelled);
+        }
     }
 
     private void seed(VolumeMount mount, Path directory, RunFiles files, InstanceLog log) throws IOException {
         boolean taken = node.takeovers().seed(spec, mount, directory, () -> cancelled);
         if (taken) {
             log.write("INFO", "volume '" + mount.name() + "' has taken over '" + mount.path() + "' from the previous run");
-        } else if (mount.isInPackage() && Files.isDirectory(files.find(mount.path()))) {
-            SeedCopy.copy(files.content(), Optional.empty(), mount.path(), directory, () -> cancelled);
+        } else {
+            seedFromPackage(mount, directory, files);
         }
         if (taken || node.takeovers().hasNothingAt(spec, mount)) {
             node.takeovers().noteSeeded(spec, mount);
         }
     }
 
-    private InstanceVolumes.Attachment acquire(Seeder seeder, InstanceLog log) throws IOException, InterruptedException {
+    private InstanceVolumes.Attachment acquire(Seeder seeder, SharedPreparer shared, InstanceLog log)
+            throws IOException, InterruptedException {
         mark = Optional.of(node.takeMark());
         writer = Optional.of(new RunWriter(mark.get(), RunWriter.MAX_PAUSE));
         try {
             node.endOrphans();
-            attachment = Optional.of(node.attach(this, new User(seeder)));
+            attachment = Optional.of(node.attach(this, new User(seeder, shared)));
         } catch (IOException e) {
             throw StartFailure.of("its volumes are not available", e);
         }
@@ -237,18 +263,34 @@ public final class RunVolumes {
         void seed(VolumeMount mount, Path directory) throws IOException;
     }
 
+    private interface SharedPreparer {
+        void prepare(VolumeMount mount, Path directory, boolean empty, Supplier<List<Member>> members) throws IOException;
+    }
+
     private final class User implements InstanceVolumes.User {
 
         private final Seeder seeder;
+        private final SharedPreparer shared;
 
-        User(Seeder seeder) {
+        User(Seeder seeder, SharedPreparer shared) {
             this.seeder = seeder;
+            this.shared = shared;
         }
 
         @Override
         public void seed(VolumeMount mount, Path directory) throws IOException {
             try {
                 seeder.seed(mount, directory);
+            } catch (StartFailure e) {
+                throw new IOException(e.getMessage(), e);
+            }
+        }
+
+        @Override
+        public void prepareShared(VolumeMount mount, Path directory, boolean empty, Supplier<List<Member>> members)
+                throws IOException {
+            try {
+                shared.prepare(mount, directory, empty, members);
             } catch (StartFailure e) {
                 throw new IOException(e.getMessage(), e);
             }

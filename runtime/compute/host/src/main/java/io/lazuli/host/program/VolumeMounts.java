@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,6 +51,10 @@ final class VolumeMounts {
             }
             if ((sandbox.isPresent() || files.overlay().isPresent()) && !fitsCommandLine(point)) {
                 throw refusal(mount, "this name needs a node with a UTF-8 locale, such as LANG=C.UTF-8");
+            }
+            if (mount.readOnly() && sandbox.isEmpty() && files.overlay().isEmpty()) {
+                throw refusal(mount, "this program has no mount namespace, so nothing keeps it from writing; turn on the"
+                        + " project's sandbox, or leave out 'read-only'");
             }
             points.forEach((other, taken) -> {
                 if (point.startsWith(taken) || taken.startsWith(point)) {
@@ -103,7 +108,7 @@ final class VolumeMounts {
 
     /** Returns the run's files with its volumes. */
     RunFiles mount(InstanceVolumes.Attachment attachment) throws IOException {
-        Map<Path, Path> binds = new LinkedHashMap<>();
+        List<Overlay.Bind> binds = new ArrayList<>();
         Map<Path, Path> seen = new HashMap<>();
         for (VolumeMount mount : points.keySet()) {
             Path point = points.get(mount);
@@ -115,15 +120,16 @@ final class VolumeMounts {
                 Files.createDirectories(point.getParent());
             }
             if (sandbox.isPresent()) {
-                sandbox.get().mount(mount.isInPackage() ? Files.createDirectory(point).toRealPath() : point, volume);
+                sandbox.get().mount(mount.isInPackage() ? Files.createDirectory(point).toRealPath() : point, volume,
+                        mount.readOnly());
             } else if (files.overlay().isPresent()) {
-                binds.put(Files.createDirectory(point), volume);
+                binds.add(new Overlay.Bind(volume, Files.createDirectory(point), mount.readOnly()));
             } else {
                 Files.createSymbolicLink(point, volume);
                 links.put(mount, volume);
             }
             if (aliases.containsKey(mount)) {
-                sandbox.orElseThrow().mount(aliases.get(mount), volume);
+                sandbox.orElseThrow().mount(aliases.get(mount), volume, mount.readOnly());
                 seen.put(aliases.get(mount), volume);
             }
         }

@@ -75,8 +75,8 @@ final class FileView {
     }
 
     /** As {@link #write}, for a place that the machine may lack. It has no link in its path. */
-    void mount(Path place, Path source) throws IOException {
-        rules.put(place, new Rule(Access.WRITE, source.toRealPath()));
+    void mount(Path place, Path source, boolean readOnly) throws IOException {
+        rules.put(place, new Rule(readOnly ? Access.READ : Access.WRITE, source.toRealPath()));
     }
 
     /** Why nothing can be mounted there. No mount may lie below it, or bubblewrap would follow the links that code has left. */

@@ -115,8 +115,8 @@ public final class Sandbox implements AutoCloseable {
     }
 
     /** Shows a volume's directory at this place, and nothing that lies beside the directory. */
-    public void mount(Path place, Path volume) throws IOException {
-        view.mount(place, volume);
+    public void mount(Path place, Path volume, boolean readOnly) throws IOException {
+        view.mount(place, volume, readOnly);
     }
 
     /** Gives a role host an empty directory in the place of the one that has the working directories of all runs. */

@@ -184,8 +184,10 @@ public final class UnsavedFiles implements WriteWatch {
         List<VolumeMount> added = nextVolumes.stream().filter(mount -> !run.volumes().contains(mount.path())).toList();
         Optional<Set<String>> known = added.isEmpty() ? Optional.of(Set.of()) : oldVolumesOf(one);
         Set<String> old = known.orElse(Set.of());
-        UnsavedSearch.Finding found = WrittenFiles.of(
-                run, added.stream().filter(mount -> !old.contains(mount.name())).map(VolumeMount::path).toList(), overdue);
+        // An instance that joins a group may leave its node, and its files with it.
+        boolean joins = added.stream().anyMatch(VolumeMount::shared);
+        UnsavedSearch.Finding found = WrittenFiles.of(run,
+                added.stream().filter(mount -> !joins && !old.contains(mount.name())).map(VolumeMount::path).toList(), overdue);
         return new UnsavedSearch.Finding(run.key(), found.paths().stream()
                 .map(place -> new UnsavedPath(one.mask().apply(place.path()), place.kind())).toList(),
                 found.complete() && known.isPresent(),

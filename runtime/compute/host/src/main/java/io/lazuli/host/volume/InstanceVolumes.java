@@ -2,6 +2,7 @@ package io.lazuli.host.volume;
 
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.ImageOptions;
 import io.lazuli.spec.role.VolumeMount;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** The volumes of a node, as its agent uses them. Any thread. A method blocks only if it says so. */
 public interface InstanceVolumes {
@@ -30,11 +32,27 @@ public interface InstanceVolumes {
         }
     }
 
+    /** How one role mounts a shared volume. */
+    record Member(ImageOptions image, VolumeMount mount) {}
+
     /** One run of a program. */
     interface User extends VolumeWriter {
 
         /** Fills the empty directory of a new volume. It is called by {@link #attach}, and again if it has failed. */
         void seed(VolumeMount mount, Path directory) throws IOException;
+
+        /**
+         * Readies a shared volume for all its members, while no other program uses it. It is called by {@link #attach}.
+         *
+         * @param empty whether it is new, and takes the files of the first member that has any
+         * @param members in the order of their start. Asking for them blocks, and needs the cloud
+         */
+        default void prepareShared(VolumeMount mount, Path directory, boolean empty, Supplier<List<Member>> members)
+                throws IOException {
+            if (empty) {
+                seed(mount, directory);
+            }
+        }
 
         boolean isCancelled();
 
@@ -66,6 +84,6 @@ public interface InstanceVolumes {
     /** Completes when the snapshots after the stops so far are stored or have failed. */
     CompletionStage<Void> flush();
 
-    /** Where the files of each volume are, with the volume's instance, from the node's start on. A directory need not exist. */
+    /** Where the files of each volume are, with the volume's instance or group, from the node's start on. A directory need not exist. */
     Map<Path, InstanceKey> directories();
 }

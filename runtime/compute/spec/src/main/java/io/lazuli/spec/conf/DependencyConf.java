@@ -45,12 +45,12 @@ final class DependencyConf {
                 .toList();
     }
 
-    /** A role whose volumes a job migrates is stopped until all jobs have ended. So none of them may wait for it. */
+    /** A role whose volumes a job migrates is stopped until all jobs have ended. So only a group may be awaited. */
     static void checkOwners(SettingsReader top, List<RoleManifest> all) {
         DependencyConf graph = new DependencyConf(top, all);
         List<RoleManifest> jobs = all.stream().filter(role -> role.options().beforeUpdate() > 0).toList();
         for (RoleManifest job : jobs) {
-            String owner = job.options().volumes().ownerRole();
+            String owner = job.options().volumes().inGroup() ? "" : job.options().volumes().ownerRole();
             jobs.stream().filter(other -> graph.awaited.get(other.name()).contains(owner)).findFirst().ifPresent(waiting -> {
                 throw top.under("roles." + job.name()).wrong(VolumeConf.VOLUMES_OF, "stops role '" + owner + "' during an update,"
                         + " but job '" + waiting.name() + "' waits for that role; write \"\" for no volumes");

@@ -77,7 +77,9 @@ public final class ImageVolumes {
         }
         if (!mounts.isEmpty() && role.options().sizing().scale().max() > 1) {
             throw new InvalidPackageException(Code.OUT_OF_RANGE, "role '" + role.name() + "' has a volume at "
-                    + mounts.getFirst().path() + ", and instances share no volume, so a scale rule must not add any; set"
+                    + mounts.getFirst().path() + ", and "
+                    + (role.options().volumes().inGroup() ? VolumeConf.FIXED_GROUP : "instances share no volume")
+                    + ", so a scale rule must not add any; set"
                     + " scale.max = 1, or add " + flags + " if the files there need not last");
         }
     }

@@ -28,6 +28,8 @@ public final class PackageLimits {
     /** Of a role, and of each public port. */
     public static final int MAX_CLIENT_NETWORKS = 32;
     public static final int MAX_VOLUMES_PER_ROLE = 8;
+    /** Of the roles that share volumes, with those of each of their instances. One commit has the records of all. */
+    public static final int MAX_VOLUMES_PER_GROUP = 32;
     public static final int MAX_VOLUME_PATH_BYTES = 255;
     public static final long MIN_VOLUME_BYTES = 64L << 10;
     public static final long MAX_VOLUME_BYTES = 16L << 40;

@@ -28,11 +28,12 @@ public final class RoleComparison {
 
     /**
      * Whether the role's instances go on in a version of another package. An image takes only its mounted files from the package,
-     * and their digest is in its options. It has to stop for a job that migrates its volumes.
+     * and their digest is in its options. It has to stop for a job that migrates its volumes, unless these are of a group.
      */
     public static boolean outlivesPackage(RoleSpec role, List<RoleSpec> next) {
-        return role.options().hasImage() && next.stream().anyMatch(other -> runAlike(role, other)) && next.stream()
-                .noneMatch(job -> job.options().beforeUpdate() > 0 && job.options().volumes().ownerRole().equals(role.name()));
+        return role.options().hasImage() && next.stream().anyMatch(other -> runAlike(role, other))
+                && (role.inGroup() || next.stream().noneMatch(
+                        job -> job.options().beforeUpdate() > 0 && job.options().volumes().ownerRole().equals(role.name())));
     }
 
     private static RoleSpec ofInstances(RoleSpec role) {

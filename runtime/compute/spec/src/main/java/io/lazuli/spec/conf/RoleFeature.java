@@ -25,6 +25,7 @@ public record RoleFeature(int level, String atDeploy, String atUpload) {
     static final RoleFeature NETWORKS = several(FormatLevel.NETWORKS, "the keys ports, publish, private and client-networks");
     static final RoleFeature VOLUMES =
             several(FormatLevel.VOLUMES, "volumes and the key update").atUpload("the keys volumes, volumes-of and update");
+    static final RoleFeature SHARED_VOLUMES = several(FormatLevel.SHARED_VOLUMES, "shared and read-only volumes");
     static final RoleFeature IMAGES = several(FormatLevel.IMAGES, "images and the keys depends-on and starts-after");
     static final RoleFeature GATEWAY = several(FormatLevel.GATEWAY, "the keys for the gateway, such as protocol and compression");
 

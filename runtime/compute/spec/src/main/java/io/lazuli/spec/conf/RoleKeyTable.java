@@ -417,10 +417,10 @@ public final class RoleKeyTable {
             key(VolumeConf.VOLUMES_OF, unread("a role, or `\"\"` for none"), "The role whose volumes a program uses.")
                     .in(VOLUMES, "ownerRole").byDefault("the role with volumes, for a job in `before-update`")
                     .readIf(role -> false).only(JOBS.saying(
-                            "is only for kind = job, because instances share no volume; give it its own 'volumes'")),
+                            "is only for kind = job; instances share a volume by volumes.NAME.shared = true")),
             derived("").in(VOLUMES, "ownerIndex"),
             key(VolumeConf.VOLUMES, list("`on`, `off` or a block", VolumeConf::mounts, "").shownBy(VolumeConf::values),
-                    "A directory that outlives the instance; a program or image that is no job can have 8.")
+                    "A directory that outlives the instance; a program or image can have 8, and a job only shared ones.")
                     .in(VOLUMES, "mounts")
                     .byDefault("those that an image declares", role -> VolumeConf.withDeclared(role, List.of()))
                     .shownIf(role -> role.options().volumes().ownerRole().isEmpty()).byName(VolumeConf.OF_VOLUME,
@@ -429,6 +429,10 @@ public final class RoleKeyTable {
                     .since(RoleFeature.VOLUMES).byDefault("the name; for an image the `VOLUME` of that name"),
             key("volumes.NAME.size", VolumeConf.SIZE_BYTES, "The limit for each instance; it cannot go below what is used.")
                     .since(RoleFeature.VOLUMES).byDefault("10 GiB"),
+            key("volumes.NAME.shared", FLAG, "Whether all roles that say so mount the same directory, on one node.")
+                    .since(RoleFeature.SHARED_VOLUMES).byDefault("`false`"),
+            key("volumes.NAME.read-only", FLAG, "Whether this role may only read it.")
+                    .since(RoleFeature.SHARED_VOLUMES).byDefault("`false`"),
 
             // The other keys at the top.
             top("name", "1 to 63 of a-z, 0-9 and inner hyphens", "The name of the deployment, unless a command gives one."),

@@ -148,8 +148,8 @@ public final class ServiceConf {
         }
         ImageConf.checkAliases(top, manifests);
         NetworkConf.checkPublicPorts(top, manifests);
-        List<RoleManifest> linked =
-                VolumeConf.withOwners(top, DependencyConf.withAwaitedJobs(top, JobConf.withMigrations(top, manifests)));
+        List<RoleManifest> linked = VolumeConf.withOwners(top,
+                DependencyConf.withAwaitedJobs(top, JobConf.withMigrations(top, SharedVolumeConf.unified(top, manifests))));
         DependencyConf.checkOwners(top, linked);
         return new PackageManifest(DatabaseConf.added(top, bindings, linked), name(root),
                 ImageVolumes.declared(linked, lock), ImageVolumes.names(linked, byName));

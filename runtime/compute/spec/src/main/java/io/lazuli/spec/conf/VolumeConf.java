@@ -28,12 +28,15 @@ public final class VolumeConf {
     static final String UPDATE = "update";
     public static final String PATH = "path";
     private static final String SIZE = "size";
+    private static final String SHARED = "shared";
+    private static final String READ_ONLY = "read-only";
+    static final String FIXED_GROUP = "roles that share a volume have a fixed number of instances";
     /** A key that is set by hand. Without an inner key its value is on or off. */
     public static final Pattern OF_VOLUME = Pattern.compile(
-            "(?<entry>volumes\\.(?<name>" + ServiceConf.NAME_REGEX + "))(\\.(?<inner>path|size))?");
+            "(?<entry>volumes\\.(?<name>" + ServiceConf.NAME_REGEX + "))(\\.(?<inner>path|size|shared|read-only))?");
     public static final Set<String> OFF = Set.of("off", "false", "no");
 
-    static final Set<String> ON = Set.of("on", "true", "yes");
+    public static final Set<String> ON = Set.of("on", "true", "yes");
 
     static final KeyType<Long> SIZE_BYTES = KeyType.bytes(PackageLimits.MIN_VOLUME_BYTES, PackageLimits.MAX_VOLUME_BYTES);
     private static final List<String> UNITS = List.of("", "K", "M", "G", "T");
@@ -44,8 +47,20 @@ public final class VolumeConf {
 
     /** The keys that give a role this volume. */
     public static Map<String, String> keysOf(VolumeMount mount) {
-        return Map.of(switchKey(mount.name()), "on", pathKey(mount.name()), mount.path(),
-                sizeKey(mount.name()), exactSize(mount.sizeBytes()));
+        Map<String, String> keys = new HashMap<>(Map.of(switchKey(mount.name()), "on", pathKey(mount.name()), mount.path(),
+                sizeKey(mount.name()), exactSize(mount.sizeBytes())));
+        if (mount.shared()) {
+            keys.put(sharedKey(mount.name()), "on");
+        }
+        if (mount.readOnly()) {
+            keys.put(switchKey(mount.name()) + "." + READ_ONLY, "on");
+        }
+        return keys;
+    }
+
+    /** Its value is on or off. */
+    public static String sharedKey(String volume) {
+        return switchKey(volume) + "." + SHARED;
     }
 
     public static String sizeKey(String volume) {
@@ -79,9 +94,11 @@ public final class VolumeConf {
         if (role.options().hasImage() && !role.is(RoleKind.JOB)) {
             return ImageVolumes.added(named, role.entries(VOLUMES), declared(role), role.options().image().files().keySet());
         }
-        obstacle(role.spec().kind(), role.options()).filter(problem -> !named.isEmpty()).ifPresent(problem -> {
-            throw role.wrong(VOLUMES, problem);
-        });
+        for (VolumeMount mount : named) {
+            obstacle(role.spec().kind(), role.options(), mount.shared()).ifPresent(problem -> {
+                throw role.wrong(VOLUMES, problem);
+            });
+        }
         return named;
     }
 
@@ -89,8 +106,8 @@ public final class VolumeConf {
         return role.image().map(ImageLock.Entry::volumes).orElse(List.of());
     }
 
-    /** Says why such a role cannot have volumes, and what to do. */
-    public static Optional<String> obstacle(RoleKind kind, RoleOptions options) {
+    /** Says why such a role cannot have such a volume, and what to do. */
+    public static Optional<String> obstacle(RoleKind kind, RoleOptions options, boolean shared) {
         if (options.web().servesSite()) {
             return Optional.of("a static site writes no files, so it cannot have a volume; put the files into its package");
         }
@@ -98,16 +115,19 @@ public final class VolumeConf {
             return Optional.of("a class cannot have a volume; keep its data in blobs, tables or a database, "
                     + "or run it as a program with 'command'");
         }
-        if (kind == RoleKind.JOB) {
-            return Optional.of("a job has no volume of its own; give it to a role with instances, and the job volumes-of = ROLE");
+        if (kind == RoleKind.JOB && !shared) {
+            return Optional.of("a job has no volume of its own; give it to a role with instances, and the job volumes-of = ROLE,"
+                    + " or make the volume shared");
         }
-        return options.sizing().scale().max() <= 1 ? Optional.empty() : Optional.of("instances share no volume, so a scale rule "
+        return options.sizing().scale().max() <= 1 ? Optional.empty()
+                : Optional.of((shared ? FIXED_GROUP : "instances share no volume") + ", so a scale rule "
                 + "must not add any; set scale.max = 1, or replace the rule by a fixed count");
     }
 
     /** Gives jobs the volumes that they use. The roles have their positions in {@code before-update} already. */
     static List<RoleManifest> withOwners(SettingsReader top, List<RoleManifest> roles) {
-        List<RoleManifest> owners = roles.stream().filter(role -> role.options().volumes().hasMounts()).toList();
+        List<RoleManifest> owners =
+                roles.stream().filter(role -> role.kind() != RoleKind.JOB && role.options().volumes().hasMounts()).toList();
         return roles.stream().map(role -> owner(top.under("roles." + role.name()), role, owners)
                 .map(owner -> role.withOptions(role.options().withVolumes(owner.options().volumes().ownedBy(owner.name(), 0))))
                 .orElse(role)).toList();
@@ -115,6 +135,12 @@ public final class VolumeConf {
 
     private static Optional<RoleManifest> owner(SettingsReader keys, RoleManifest job, List<RoleManifest> owners) {
         boolean program = job.options().isProgram();
+        if (job.options().volumes().hasMounts()) {
+            if (keys.has(VOLUMES_OF) && !keys.stringOrEmpty(VOLUMES_OF).isEmpty()) {
+                throw keys.wrong(VOLUMES_OF, "cannot stand beside 'volumes'; keep only one of them");
+            }
+            return Optional.empty();
+        }
         if (!keys.has(VOLUMES_OF)) {
             // The volume of an image is mostly that of a server, which a migration needs running.
             List<RoleManifest> folders = owners.stream().filter(owner -> !owner.options().hasOwnImage())
@@ -202,8 +228,13 @@ public final class VolumeConf {
         long sizeBytes = volume.has(SIZE) ? SIZE_BYTES.reader().read(role, sizeKey(name)) : PackageLimits.DEFAULT_VOLUME_BYTES;
         String path = role.options().hasOwnImage() ? ImageVolumes.path(volume, name, declared(role))
                 : volume.has(PATH) ? VolumePaths.read(volume, PATH) : name;
-        VolumeMount mount = new VolumeMount(name, path, sizeBytes);
-        return Optional.of(role.options().image().holdsApplication() && mount.isInPackage()
-                ? new VolumeMount(name, ApplicationLayer.DIRECTORY + "/" + path, sizeBytes) : mount);
+        boolean inApplication = role.options().image().holdsApplication() && new VolumeMount(name, path, 0).isInPackage();
+        return Optional.of(new VolumeMount(name, inApplication ? ApplicationLayer.DIRECTORY + "/" + path : path, sizeBytes,
+                isOn(role, sharedKey(name), volume.has(SHARED)),
+                isOn(role, switchKey(name) + "." + READ_ONLY, volume.has(READ_ONLY))));
+    }
+
+    private static boolean isOn(RoleDraft role, String key, boolean written) throws InvalidPackageException {
+        return written && KeyType.FLAG.reader().read(role, key);
     }
 }

@@ -5,7 +5,19 @@ import java.util.regex.Pattern;
 /** Names one instance: {@code deployment/role/index}. */
 public record InstanceKey(String deployment, String role, int index) implements Comparable<InstanceKey> {
 
+    /** Stands for the role in the key of a group. No role can have this name. It is stored, and the API shows it. */
+    public static final String GROUP_ROLE = "_shared";
+
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
+
+    /** Names the group of the roles that share volumes. It owns the shared volumes, so these outlast every role. */
+    public static InstanceKey ofGroup(String deployment) {
+        return new InstanceKey(deployment, GROUP_ROLE, 0);
+    }
+
+    public boolean isGroup() {
+        return role.equals(GROUP_ROLE);
+    }
 
     /** Whether a deployment or role can have this name. */
     public static boolean isName(String name) {

@@ -7,6 +7,7 @@ import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleOptions;
 import io.lazuli.spec.role.SecretRef;
 import io.lazuli.spec.role.SignInRule;
+import io.lazuli.spec.role.VolumeMount;
 import io.lazuli.spec.role.VolumeOptions;
 import java.util.Map;
 
@@ -109,6 +110,21 @@ public record InstanceSpec(
     public InstanceKey volumeOwner() {
         VolumeOptions volumes = options.volumes();
         return volumes.ownerRole().isEmpty() ? key : new InstanceKey(key.deployment(), volumes.ownerRole(), volumes.ownerIndex());
+    }
+
+    /** The instance or group that has the record of this volume. */
+    public InstanceKey ownerOf(VolumeMount mount) {
+        return mount.shared() ? InstanceKey.ofGroup(key.deployment()) : volumeOwner();
+    }
+
+    /** Whether it mounts a shared volume. */
+    public boolean inGroup() {
+        return options.volumes().inGroup();
+    }
+
+    /** The instance or group whose volumes lie on one node, and get their snapshots together. */
+    public InstanceKey volumeUnit() {
+        return inGroup() ? InstanceKey.ofGroup(key.deployment()) : volumeOwner();
     }
 
     public SignInRule signIn() {

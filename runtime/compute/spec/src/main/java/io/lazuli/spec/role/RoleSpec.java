@@ -74,9 +74,14 @@ public record RoleSpec(
         return !options.hasImage() && !options.network().equals(NetworkOptions.NONE);
     }
 
-    /** The volumes that each of its instances has. A job has none of its own. */
+    /** The volumes that each of its instances has. A job has only the shared ones that it names itself. */
     public List<VolumeMount> ownVolumes() {
-        return kind == RoleKind.JOB ? List.of() : options.volumes().mounts();
+        return kind == RoleKind.JOB && !options.volumes().ownerRole().isEmpty() ? List.of() : options.volumes().mounts();
+    }
+
+    /** Whether it mounts a shared volume, also as a job with the volumes of another role. */
+    public boolean inGroup() {
+        return options.volumes().inGroup();
     }
 
     /** Only a sandbox can give it such a volume. An image always has one. */

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * What a package can say of a role from the format level {@code VOLUMES} on.
  *
- * @param mounts sorted by name. A job has those of its owner
+ * @param mounts sorted by name. A job has shared ones, or those of its owner
  * @param stopFirst whether the role has {@code update = stop-first}
  * @param ownerRole of a job or another run: the role whose volumes it uses. It is empty for instances
  * @param ownerIndex the instance of that role; a run may have another than its job
@@ -20,6 +20,11 @@ public record VolumeOptions(List<VolumeMount> mounts, boolean stopFirst, String 
 
     public boolean hasMounts() {
         return !mounts.isEmpty();
+    }
+
+    /** Whether it mounts a shared volume, and so is a member of its deployment's group. */
+    public boolean inGroup() {
+        return mounts.stream().anyMatch(VolumeMount::shared);
     }
 
     /** Whether an instance must have ended before its successor starts. */

@@ -45,7 +45,7 @@ public record BackupSnapshots(VolumeCatalog catalog, Holders holders, Duration t
     private record Target(String node, InstanceKey instance) {
 
         static Target of(Volume volume) {
-            return new Target(volume.home().node(), volume.instance());
+            return new Target(volume.home().node(), volume.unit());
         }
     }
 

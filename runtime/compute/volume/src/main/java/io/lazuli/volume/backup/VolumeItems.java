@@ -1,5 +1,6 @@
 package io.lazuli.volume.backup;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
@@ -15,6 +16,7 @@ import io.lazuli.spec.role.VolumeMount;
 import io.lazuli.volume.snapshot.SnapshotReader;
 import io.lazuli.volume.store.VolumeCounting;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** A volume with its newest snapshot as an item of a backup. Pure. */
@@ -24,11 +26,13 @@ final class VolumeItems {
     private static final int FORMAT = 1;
     /** A cloud that cannot read extended attributes refuses the item before any pack is sent. */
     private static final int FORMAT_WITH_ATTRIBUTES = 2;
+    /** The same for a cloud that knows no shared volumes. Such an item may have extended attributes. */
+    private static final int FORMAT_SHARED = 3;
+    /** The roles that have used a volume that is or was shared. */
+    private static final String USERS = "users";
     private static final String EXPIRES_AT = "expiresAt";
     /** A restore gives a volume a new id, which must say the same. Earlier releases ignore it. */
     private static final String COUNTS_BLOCKS = "countsBlocks";
-    private static final String REPLACED_PREFIX = "replaced-";
-    private static final int REPLACED_ID_CHARS = 8;
 
     private VolumeItems() {}
 
@@ -51,6 +55,10 @@ final class VolumeItems {
         if (volume.newest().map(Snapshot::root).filter(SnapshotReader::hasAttributes).isPresent()) {
             json.put("format", FORMAT_WITH_ATTRIBUTES);
         }
+        if (volume.isShared()) {
+            json.put("format", FORMAT_SHARED);
+        }
+        volume.users().forEach(role -> json.withArray(USERS).add(role));
         return new Item(ItemKind.VOLUME, "", volume.fullName(), json, TransferJson.object(), location);
     }
 
@@ -63,7 +71,29 @@ final class VolumeItems {
     }
 
     static boolean hasKnownFormat(Item item) {
-        return item.properties().path("format").asInt() == FORMAT || hasAttributes(item);
+        return item.properties().path("format").asInt() == FORMAT || hasAttributes(item) || isShared(item);
+    }
+
+    /** Whether its record needs the format level of shared volumes. */
+    static boolean wasShared(Item item) {
+        return isShared(item) || !usersOf(item).isEmpty();
+    }
+
+    private static boolean isShared(Item item) {
+        return item.properties().path("format").asInt() == FORMAT_SHARED;
+    }
+
+    private static List<String> usersOf(Item item) {
+        return item.properties().path(USERS).valueStream().map(JsonNode::asText).toList();
+    }
+
+    /** Whether a role would find both. That includes a volume that is shared in only one of the cloud and the backup. */
+    static boolean competesWith(Item item, Volume volume) {
+        InstanceKey owner = instanceOf(item);
+        boolean sameRole = volume.isShared() ? volume.users().contains(owner.role())
+                : owner.isGroup() && usersOf(item).contains(volume.instance().role());
+        return hasNameOf(item, volume)
+                || (sameRole && !volume.isDeleted() && item.name().endsWith("/" + volume.mount().name()));
     }
 
     static boolean hasAttributes(Item item) {
@@ -87,7 +117,8 @@ final class VolumeItems {
         long expiresAtMillis = json.has(EXPIRES_AT) ? millis(json, EXPIRES_AT) - backupTime.toEpochMilli() + nowMillis : 0;
         Volume empty = new Volume(id, instanceOf(item), mount, millis(json, "createdAt"), owner, VolumeHome.NONE,
                 VolumeHistory.NONE.withSequence(json.required("sequence").asLong()), Volume.Usage.NONE, Optional.empty(),
-                new Volume.Retention(expiresAtMillis, false));
+                new Volume.Retention(expiresAtMillis, false))
+                .withSharing(new Volume.Sharing(instanceOf(item).isGroup(), usersOf(item), "", false));
         if (!json.has(Item.SNAPSHOT_AT)) {
             return empty;
         }
@@ -99,10 +130,8 @@ final class VolumeItems {
 
     /** It keeps all its snapshots under another name. What its node has beyond them becomes a stranded snapshot. */
     static Volume setAside(Volume volume) {
-        VolumeMount mount = volume.mount();
         return volume.withHome(volume.home().abandoned().staying()).withOrder(Optional.empty()).withUsage(Volume.Usage.NONE)
-                .withMount(new VolumeMount(
-                        REPLACED_PREFIX + volume.id().substring(0, REPLACED_ID_CHARS), mount.path(), mount.sizeBytes()));
+                .setAside();
     }
 
     private static String time(long millis) {

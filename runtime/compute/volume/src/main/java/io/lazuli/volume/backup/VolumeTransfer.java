@@ -119,12 +119,16 @@ public record VolumeTransfer(ContainerItems containers, VolumeCatalog catalog, P
 
     @Override
     public boolean exists(Item item) {
-        return find(catalog, item).isPresent();
+        return ofDeployment(item).anyMatch(volume -> VolumeItems.competesWith(item, volume));
     }
 
     @Override
     public boolean isMadeBy(String handle, Item item) {
-        return find(catalog, item).filter(volume -> volume.id().equals(idOf(handle))).isPresent();
+        return ofDeployment(item).anyMatch(volume -> !volume.isDeleted() && volume.id().equals(idOf(handle)));
+    }
+
+    private Stream<Volume> ofDeployment(Item item) {
+        return catalog.of(VolumeItems.instanceOf(item).deployment()).stream();
     }
 
     @Override
@@ -138,6 +142,10 @@ public record VolumeTransfer(ContainerItems containers, VolumeCatalog catalog, P
         if (VolumeItems.hasAttributes(item) && !level.hasReached(FormatLevel.ATTRIBUTES)) {
             throw new BackupException(Reason.FAILED, "its files have extended attributes or ACLs, which need format level "
                     + FormatLevel.ATTRIBUTES + "; finish the upgrade first");
+        }
+        if (VolumeItems.wasShared(item) && !level.hasReached(FormatLevel.SHARED_VOLUMES)) {
+            throw new BackupException(Reason.FAILED, "shared volumes need format level " + FormatLevel.SHARED_VOLUMES
+                    + "; finish the upgrade first");
         }
         String deployment = VolumeItems.instanceOf(item).deployment();
         String project = VolumeItems.projectOf(item);
@@ -167,21 +175,21 @@ public record VolumeTransfer(ContainerItems containers, VolumeCatalog catalog, P
     @Override
     public void finish(String handle, Item item, RestoreOptions options) {
         Volume restored = VolumeItems.restored(item, idOf(handle), options.backupTime(), clock.epochMillis());
-        if (has(catalog.of(restored.instance()), restored)) {
+        if (has(catalog.of(restored.instance().deployment()), restored)) {
             return;
         }
         check(item, options);
         containers.finish(inner(handle), containers.fresh(ACCOUNT, CONTAINER_PREFIX + restored.id()), options);
         restored.newest().ifPresent(snapshot -> requirePacks(restored.id(), snapshot.root()));
         prepareName(restored, options);
-        catalog.update(restored.instance(), all -> {
+        catalog.update(restored.instance().deployment(), all -> {
             if (has(all, restored)) {
                 return all;
             }
-            if (!options.replace() && all.stream().anyMatch(one -> VolumeItems.hasNameOf(item, one))) {
+            if (!options.replace() && all.stream().anyMatch(one -> VolumeItems.competesWith(item, one))) {
                 throw new BackupException(Reason.EXISTS, "the volume " + item.name() + " exists");
             }
-            return Stream.concat(all.stream().map(one -> VolumeItems.hasNameOf(item, one) ? VolumeItems.setAside(one) : one),
+            return Stream.concat(all.stream().map(one -> VolumeItems.competesWith(item, one) ? VolumeItems.setAside(one) : one),
                     Stream.of(restored)).toList();
         });
     }
@@ -205,7 +213,8 @@ public record VolumeTransfer(ContainerItems containers, VolumeCatalog catalog, P
                 Blocking.await(inProject.setStopped(deployment, true));
                 // A node that has not heard of the stop would start the program again, on the restored volume.
                 if (Blocking.await(inProject.instances(Optional.of(deployment))).stream()
-                        .anyMatch(instance -> instance.key().equals(restored.instance()) && instance.node().isPresent())) {
+                        .filter(instance -> restored.isShared() || instance.key().equals(restored.instance()))
+                        .anyMatch(instance -> instance.node().isPresent())) {
                     throw new BackupException(Reason.BUSY, restored.instance() + " is still stopping");
                 }
             }

@@ -69,7 +69,7 @@ final class KeeperRunner {
         this.context = context;
         this.instance = instance;
         this.keepers = keepers;
-        this.users = new VolumeUsers(context.clock(), () -> keepers.wake(instance));
+        this.users = new VolumeUsers(context, () -> keepers.wake(instance));
         this.keeper = new VolumeKeeper(context, instance, users, keepers::reportObstacleChange);
         this.threads = threads;
         this.nextReadNanos = context.clock().nanos();
@@ -120,6 +120,8 @@ final class KeeperRunner {
         }
         return Behaviors.receiveMessage(command -> {
             if (command == Event.TICK && !running && unconcerned && keepers.retireIfIdle(instance)) {
+                // It has no directory, so this does not block.
+                keeper.close();
                 return Behaviors.stopped();
             }
             onCommand(command, timers);

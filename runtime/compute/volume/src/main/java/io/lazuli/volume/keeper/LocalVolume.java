@@ -4,12 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.host.disk.DiskUsage;
-import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.kernel.DataDisk;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.spec.instance.InstanceKey;
-import io.lazuli.spec.role.VolumeMount;
 import io.lazuli.volume.snapshot.TrackedDirectory;
 import io.lazuli.volume.snapshot.VolumeOwners;
 import io.lazuli.volume.store.VolumeCounting;
@@ -160,8 +158,15 @@ final class LocalVolume {
         }
     }
 
-    /** Gives a new volume its first files, and notes durably that writes may follow. */
-    void prepareForWrites(Volume volume, VolumeMount mount, InstanceVolumes.User user, boolean isImage) throws IOException {
+    /** Readies a directory for a program. */
+    interface Preparation {
+
+        /** @param empty whether the volume is new, and needs its first files */
+        void run(Path directory, boolean empty) throws IOException;
+    }
+
+    /** Runs the preparation, one at a time, and notes durably that writes may follow. */
+    void prepareForWrites(Volume volume, boolean isImage, Preparation preparation) throws IOException {
         synchronized (seeding) {
             DirectoryStatus status = statusFor(volume, volume.home().node());
             if (status.kind() != DirectoryStatus.Kind.OWN) {
@@ -172,10 +177,11 @@ final class LocalVolume {
             }
             if (state() == Marker.State.UNSEEDED) {
                 TrackedDirectory.deleteTree(data());
-                user.seed(mount, Files.createDirectory(data()));
+                preparation.run(Files.createDirectory(data()), true);
                 TrackedDirectory.sync(top);
             }
             changeMarker(Marker::dirty);
+            preparation.run(data(), false);
         }
     }
 

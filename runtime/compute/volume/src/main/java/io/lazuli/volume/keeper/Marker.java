@@ -30,6 +30,11 @@ record Marker(String name, String token, long sequence, State state, String refe
         return new Marker(name, token, otherSequence, state, reference);
     }
 
+    /** A volume gets another name when it changes hands. */
+    Marker named(String other) {
+        return new Marker(other, token, sequence, state, reference);
+    }
+
     Marker dirty() {
         return new Marker(name, token, sequence, State.DIRTY, "");
     }

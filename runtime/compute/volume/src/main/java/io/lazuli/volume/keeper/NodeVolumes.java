@@ -1,6 +1,7 @@
 package io.lazuli.volume.keeper;
 
 import com.typesafe.config.Config;
+import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.kernel.Blocking;
@@ -57,8 +58,11 @@ public final class NodeVolumes implements Service {
         VolumeCatalog catalog = node.require(VolumeCatalog.class);
         VolumeKeepers keepers = node.own(new VolumeKeepers(new KeeperContext(node.place().id().value(),
                 node.place().directory().toAbsolutePath().resolve("volumes"), catalog, countedPacks(node),
-                spec -> isLiving(node, spec), node.clock(), VolumeCounting::newId, snapshotInterval(node.config()),
-                new ProjectPermits(MAX_PERIODIC_SNAPSHOTS, PERIODIC_SNAPSHOTS_CEILING), node.formatLevel()), node.system()));
+                spec -> isLiving(node, spec),
+                name -> Blocking.await(node.require(FabricService.class).declaredVolumes(name)).layout(),
+                node.clock(), VolumeCounting::newId, snapshotInterval(node.config()),
+                new ProjectPermits(MAX_PERIODIC_SNAPSHOTS, PERIODIC_SNAPSHOTS_CEILING), node.formatLevel(),
+                new DirectoryLocks()), node.system()));
         node.own(catalog.subscribe(keepers::wake)::run);
         node.provide(InstanceVolumes.class, keepers);
         node.spawn(SnapshotEndpoint.create(keepers::storeChanges), SnapshotEndpoint.NAME);

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** Takes the snapshots of the volumes that a node holds for one instance. A part of its keeper. */
+/** Takes the snapshots of the volumes that a node holds for one instance or group. A part of its keeper. */
 final class Snapshotter {
 
     /** Walks find the writes that raise no event. */
@@ -165,7 +165,8 @@ final class Snapshotter {
         Map<String, TrackedDirectory.Source> sources = new LinkedHashMap<>();
         for (Volume volume : records.own()) {
             Marker.State state = records.local(volume).state();
-            if (ids.contains(volume.id()) || state == Marker.State.DIRTY || !volume.history().damage().isEmpty()) {
+            if (ids.contains(volume.id()) || state == Marker.State.DIRTY || !volume.history().damage().isEmpty()
+                    || volume.unit().isGroup()) {
                 before.put(volume.id(), volume);
                 if (state != Marker.State.UNSEEDED) {
                     sources.put(volume.id(), sourceOf(volume, stops != savedStops));
@@ -181,8 +182,10 @@ final class Snapshotter {
             Volume volume = before.get(id);
             usedBytes.put(id, records.local(volume).usedBytes(volume, sources.get(id).directory().lastUsage()));
         }
+        // A restore finds the state of each volume of a group by its time. So one that has not changed gets a snapshot too.
+        boolean ofAll = before.values().stream().anyMatch(volume -> volume.unit().isGroup() && taken.changes(volume));
         commit(before, volume -> {
-            Volume saved = taken.addedTo(volume, before.get(volume.id()), usedBytes);
+            Volume saved = taken.addedTo(volume, before.get(volume.id()), usedBytes, ofAll);
             return ids.contains(volume.id()) ? withoutTwin(then.apply(saved), volume.history().lastNumber()) : saved;
         });
         unsettled = List.of();
@@ -218,7 +221,11 @@ final class Snapshotter {
     /** @param atMillis when the capture began. All writes before are in it */
     private record Capture(Map<String, SnapshotRoot> roots, long atMillis, Cause cause, long pauseMillis) {
 
-        Volume addedTo(Volume volume, Volume before, Map<String, Long> usedBytes) {
+        boolean changes(Volume before) {
+            return roots.containsKey(before.id()) && !baseOf(before).equals(Optional.of(roots.get(before.id())));
+        }
+
+        Volume addedTo(Volume volume, Volume before, Map<String, Long> usedBytes, boolean evenIfUnchanged) {
             SnapshotRoot root = roots.get(volume.id());
             if (root == null) {
                 return volume;
@@ -228,7 +235,7 @@ final class Snapshotter {
             if (baseOf(before).isEmpty()) {
                 saved = saved.withHistory(saved.history().withDamage(""));
             }
-            return baseOf(before).equals(Optional.of(root)) ? saved
+            return !changes(before) && !evenIfUnchanged ? saved
                     : saved.append(Snapshot.of(atMillis, cause, root, "", "").between(volume.owner().version(), 0));
         }
     }
@@ -276,7 +283,8 @@ final class Snapshotter {
 
     /** The marker goes first, so that no crash makes the directory look older than its record. */
     private void advanceMarker(Volume volume) throws IOException {
-        records.local(volume).changeMarker(marker -> marker.at(Math.max(marker.sequence(), volume.history().sequence() + 1)));
+        records.local(volume).changeMarker(
+                marker -> marker.at(Math.max(marker.sequence(), volume.history().sequence() + 1)).named(volume.fullName()));
     }
 
     private static boolean isUnchanged(Volume before, Volume now) {

@@ -1,9 +1,11 @@
 package io.lazuli.volume.keeper;
 
+import io.lazuli.fabric.volume.Regrouping;
 import io.lazuli.fabric.volume.Snapshot;
 import io.lazuli.fabric.volume.Snapshot.Cause;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeHome.Move;
+import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.fabric.volume.VolumeOrder;
 import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.instance.VolumeVersion;
@@ -20,28 +22,52 @@ final class VolumeChanges {
 
     private VolumeChanges() {}
 
-    static Optional<VolumeMount> mountOf(InstanceSpec spec, Volume volume) {
-        return spec.options().volumes().mounts().stream().filter(mount -> mount.name().equals(volume.mount().name())).findAny()
-                .filter(any -> !volume.isDeleted() && VolumeView.mayBelongTo(volume, spec));
+    /** Whether the spec's deployment may use the volume, and the spec needs it on its node. A member needs all shared ones. */
+    static boolean concerns(InstanceSpec spec, Volume volume) {
+        return !volume.isDeleted() && VolumeView.mayBelongTo(volume, spec)
+                && (volume.isShared() ? spec.inGroup() : mountOf(spec, volume).isPresent());
     }
 
-    /** The volumes of an instance once each mount has a record that names the spec's deployment. */
+    static Optional<VolumeMount> mountOf(InstanceSpec spec, Volume volume) {
+        return spec.options().volumes().mounts().stream().filter(mount -> !volume.isDeleted()
+                && mount.name().equals(volume.mount().name()) && spec.ownerOf(mount).equals(volume.instance())).findAny();
+    }
+
+    /** The volumes of a unit once each mount has a record that names the spec's deployment. The new ones come last. */
     static List<Volume> declared(List<Volume> present, InstanceSpec spec, Supplier<UUID> ids, long nowMillis) {
         int version = spec.volumeVersion().number();
         Volume.Owner owner = new Volume.Owner(spec.tenancy().project(), spec.deploymentCreatedAtMillis(), version, version);
         return Stream.concat(
-                present.stream().map(volume -> mountOf(spec, volume).map(mount -> adopted(volume, spec, mount)).orElse(volume)),
+                present.stream().map(volume -> concerns(spec, volume) ? adopted(volume, spec) : volume),
                 spec.options().volumes().mounts().stream()
-                        .filter(mount -> present.stream()
-                                .noneMatch(volume -> !volume.isDeleted() && volume.mount().name().equals(mount.name())))
-                        .map(mount -> Volume.create(ids.get(), spec.volumeOwner(), mount, owner, nowMillis))).toList();
+                        .filter(mount -> present.stream().noneMatch(volume -> mountOf(spec, volume).equals(Optional.of(mount))))
+                        .map(mount -> Volume.create(ids.get(), spec.ownerOf(mount), mount, owner, nowMillis)
+                                .withSharing(spec.inGroup() ? Volume.Sharing.GROUPED : Volume.Sharing.NONE))).toList();
     }
 
-    private static Volume adopted(Volume volume, InstanceSpec spec, VolumeMount mount) {
+    /**
+     * Whether the new volume's files are not in another record. An assignment may be outdated, so the present roles decide.
+     *
+     * @param others all records of the deployment
+     */
+    static boolean isNew(Volume added, List<Volume> others, Supplier<VolumeLayout> roles) {
+        if (others.stream().noneMatch(other -> !other.isDeleted() && other.mount().name().equals(added.mount().name())
+                && (added.isShared() || other.wasShared() || other.instance().equals(added.instance())))) {
+            return true;
+        }
+        VolumeLayout layout = roles.get();
+        Regrouping.Result next = Regrouping.of(layout, others);
+        return layout.declares(added) && !next.unsettled().containsKey(added.fullName())
+                && others.stream().noneMatch(other -> !other.isDeleted() && other.fullName().equals(added.fullName()));
+    }
+
+    private static Volume adopted(Volume volume, InstanceSpec spec) {
         Volume.Owner before = volume.owner();
         long createdAtMillis = spec.deploymentCreatedAtMillis();
-        // A run may be of an earlier version than the instance.
-        Volume kept = volume.withMount(spec.kind() == RoleKind.JOB ? volume.mount() : mount).withOwner(
+        // A run may be of an earlier version than the instance. The controller notes the mount of a shared volume.
+        VolumeMount mount = mountOf(spec, volume).filter(own -> spec.kind() != RoleKind.JOB && !own.shared())
+                .orElse(volume.mount());
+        Volume kept = volume.withMount(mount).withOwner(
                 new Volume.Owner(spec.tenancy().project(), createdAtMillis, before.version(), before.highestVersion()))
                 .withRetention(Volume.Retention.KEPT);
         return before.deploymentCreatedAtMillis() == createdAtMillis ? kept : kept.withoutVersions();

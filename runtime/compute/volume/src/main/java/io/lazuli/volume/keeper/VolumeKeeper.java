@@ -2,6 +2,7 @@ package io.lazuli.volume.keeper;
 
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeHome.Move;
+import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.fabric.volume.VolumeOrder;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceSpec;
@@ -18,15 +19,20 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The reconciler of one instance's volumes on a node. Each pass compares their records, their directories and the programs that
- * need them, and does what is missing. So a crash at any point leaves only work for the next pass. For one thread; it blocks.
+ * The reconciler of the volumes of one instance or group on a node. Each pass compares their records, their directories and the
+ * programs that need them, and does what is missing. So a crash at any point leaves only work for the next pass. For one thread;
+ * it blocks.
  */
 final class VolumeKeeper {
 
@@ -83,7 +89,7 @@ final class VolumeKeeper {
         if (hurried) {
             retries.hurry();
         }
-        boolean known = (!read && retries.isEmpty()) || attempt("reading the records", records::read);
+        boolean known = (!read && !hasFailures()) || attempt("reading the records", records::read);
         if (known) {
             attempt("creating the record", this::declare);
             attempt(SALVAGE, this::salvage);
@@ -100,6 +106,7 @@ final class VolumeKeeper {
             attempt("deleting a directory", this::discard);
             attempt("reporting", this::report);
         }
+        records.unlockFormer(users::isUsed);
     }
 
     /**
@@ -154,13 +161,29 @@ final class VolumeKeeper {
             UnaryOperator<List<Volume>> change =
                     all -> VolumeChanges.declared(all, spec, context.ids(), context.clock().epochMillis());
             List<Volume> after = change.apply(records.all());
-            if (!after.equals(records.all()) && context.isLiving().test(spec)) {
-                for (Volume added : after.subList(records.all().size(), after.size())) {
-                    records.requireNoOrphanOf(added);
-                }
-                records.updateAll(change);
+            if (after.equals(records.all()) || !context.isLiving().test(spec)) {
+                continue;
+            }
+            List<Volume> added = after.subList(records.all().size(), after.size());
+            if (added.isEmpty() || create(added)) {
+                records.updateAll(all -> change.apply(all).subList(0, all.size()));
             }
         }
+    }
+
+    /**
+     * Returns false if one of these may be in a record that has yet to change hands. The roles are read after the records, so a
+     * regrouping for later roles fences this change.
+     */
+    private boolean create(List<Volume> added) throws IOException {
+        List<Volume> before = context.catalog().of(instance.deployment());
+        for (Volume volume : added) {
+            records.requireNoOrphanOf(volume, before);
+        }
+        Supplier<VolumeLayout> roles = () -> context.layouts().apply(instance.deployment());
+        return context.catalog().update(instance.deployment(),
+                all -> added.stream().allMatch(volume -> VolumeChanges.isNew(volume, all, roles))
+                        ? Stream.concat(all.stream(), added.stream()).toList() : all).containsAll(added);
     }
 
     private boolean isWanted(Volume volume) {
@@ -168,8 +191,14 @@ final class VolumeKeeper {
     }
 
     private static boolean isFor(InstanceSpec spec, Volume volume) {
-        return VolumeChanges.mountOf(spec, volume).isPresent()
+        return VolumeChanges.concerns(spec, volume)
                 && volume.owner().deploymentCreatedAtMillis() == spec.deploymentCreatedAtMillis();
+    }
+
+    /** All volumes of a group get their next version together. */
+    private boolean getsVersionOf(InstanceSpec spec, Volume volume) {
+        return instance.isGroup() ? volume.owner().deploymentCreatedAtMillis() == spec.deploymentCreatedAtMillis()
+                : isFor(spec, volume);
     }
 
     private void salvage() throws IOException {
@@ -266,13 +295,21 @@ final class VolumeKeeper {
 
     private Optional<Release> restore() {
         List<Volume> ordered = own(volume -> volume.order().flatMap(VolumeOrder::content).isPresent());
-        return releaseOf("is being restored", ordered, now -> VolumeChanges.ordered(now, ordered, context.clock().epochMillis()));
+        LongSupplier time = commitTime();
+        return releaseOf("is being restored", ordered, now -> VolumeChanges.ordered(now, ordered, time.getAsLong()));
     }
 
     private Optional<Release> rollback() {
+        LongSupplier time = commitTime();
         return nextVersion().flatMap(spec -> releaseOf("returns to its earlier data",
-                own(volume -> isFor(spec, volume) && VolumeChanges.wantedData(volume, spec.volumeVersion()).isPresent()),
-                now -> VolumeChanges.updated(now, spec.volumeVersion(), context.clock().epochMillis())));
+                own(volume -> getsVersionOf(spec, volume) && VolumeChanges.wantedData(volume, spec.volumeVersion()).isPresent()),
+                now -> VolumeChanges.updated(now, spec.volumeVersion(), time.getAsLong())));
+    }
+
+    /** Reads the clock when it is first asked, so the snapshots of one commit have one time. */
+    private LongSupplier commitTime() {
+        AtomicLong millis = new AtomicLong();
+        return () -> millis.updateAndGet(known -> known == 0 ? context.clock().epochMillis() : known);
     }
 
     private Optional<Release> move() throws IOException {
@@ -290,24 +327,30 @@ final class VolumeKeeper {
         return volumes.isEmpty() ? Optional.empty() : Optional.of(new Release(reason, volumes, change));
     }
 
-    /** The program whose version the volumes shall have, once the one before it has ended. */
+    /** The program whose version the volumes shall have, once those before it have ended and a group has all its volumes. */
     private Optional<InstanceSpec> nextVersion() {
         return users.demands().stream().filter(spec -> spec.volumeVersion().number() != 0).findFirst()
-                .filter(spec -> !users.hasPredecessorOf(spec));
+                .filter(spec -> !users.hasPredecessorOf(spec) && (!instance.isGroup() || hasMountedVolumes()));
+    }
+
+    private boolean hasMountedVolumes() {
+        return users.demands().stream().allMatch(spec -> spec.options().volumes().mounts().size()
+                == own(volume -> VolumeChanges.mountOf(spec, volume).isPresent()).size());
     }
 
     private void update() throws IOException {
         InstanceSpec spec = nextVersion().orElse(null);
-        List<Volume> behind = own(volume -> spec != null && isFor(spec, volume) && VolumeView.awaitsVersion(volume, spec)
-                && VolumeChanges.wantedData(volume, spec.volumeVersion()).isEmpty());
+        List<Volume> behind = own(volume -> spec != null && getsVersionOf(spec, volume)
+                && VolumeView.awaitsVersion(volume, spec) && VolumeChanges.wantedData(volume, spec.volumeVersion()).isEmpty());
         if (behind.isEmpty()) {
             return;
         }
         boolean migrates = spec.volumeVersion().awaitsJobs() || spec.kind() == RoleKind.JOB;
         if (migrates || retries.failuresOf(UPDATE) < MAX_UPDATE_FAILURES) {
-            snapshotter.take(behind, now -> VolumeChanges.updated(now, spec.volumeVersion(), context.clock().epochMillis()));
+            LongSupplier time = commitTime();
+            snapshotter.take(behind, now -> VolumeChanges.updated(now, spec.volumeVersion(), time.getAsLong()));
         } else {
-            LOG.warn("Version {} of {} starts without a snapshot before it", spec.volumeVersion().number(), spec.volumeOwner());
+            LOG.warn("Version {} of {} starts without a snapshot before it", spec.volumeVersion().number(), instance);
             behind.forEach(volume ->
                     records.updateFenced(volume, now -> VolumeChanges.updatedWithoutSnapshot(now, spec.volumeVersion())));
         }
@@ -377,7 +420,7 @@ final class VolumeKeeper {
         for (Volume volume : records.all()) {
             boolean replaced =
                     records.status(volume).kind() == DirectoryStatus.Kind.SPARE && volume.home().isHeld() && !movesHere(volume);
-            if ((volume.isDeleted() || replaced) && hasDirectory(volume) && !users.isUsed(volume)) {
+            if ((volume.isDeleted() || replaced) && records.isLocked(volume) && hasDirectory(volume) && !users.isUsed(volume)) {
                 fetcher.discard(volume);
             }
         }
@@ -390,7 +433,7 @@ final class VolumeKeeper {
     private void report() {
         String problem = retries.problem().isEmpty() ? "" : "on " + context.node() + ", " + retries.problem();
         for (Volume volume : records.all()) {
-            if (!volume.isDeleted() && !reported(volume, problem).equals(volume)) {
+            if (!volume.isDeleted() && records.isLocked(volume) && !reported(volume, problem).equals(volume)) {
                 records.updateFenced(volume, now -> reported(now, problem));
             }
         }
@@ -428,20 +471,23 @@ final class VolumeKeeper {
                 Optional<Volume> found = context.catalog().update(view.volume(), now -> !now.home().token().equals(token) ? now
                         : now.withUsage(new Volume.Usage(now.usage().usedBytes(), snapshotter.unsavedSinceMillis(),
                                 now.usage().pauseMillis(), now.usage().problem())));
-                if (found.filter(now -> now.home().token().equals(token)).isEmpty() && users.fence(token)) {
+                // A volume that has changed hands keeps its token, and may come back.
+                if (found.map(List::of).orElseGet(() -> context.catalog().of(instance.deployment())).stream()
+                        .noneMatch(now -> now.home().token().equals(token)) && users.fence(token)) {
                     onObstacleChange.run();
                 }
             }
         }
     }
 
+    /** Whether the next pass is due soon. */
     boolean hasFailures() {
-        return !retries.isEmpty();
+        return !retries.isEmpty() || records.awaitsLock();
     }
 
     /** Whether the node has nothing to do with these volumes. */
     boolean isUnconcerned() {
-        return retries.isEmpty()
+        return !hasFailures()
                 && records.all().stream().noneMatch(volume -> hasDirectory(volume) || (movesHere(volume) && !volume.isDeleted()));
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -32,7 +34,7 @@ import org.apache.pekko.actor.typed.Props;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The keepers of a node: one for each instance whose volumes it needs, holds or once held. Any thread. */
+/** The keepers of a node: one for each instance or group whose volumes it needs, holds or once held. Any thread. */
 final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(VolumeKeepers.class);
@@ -74,7 +76,7 @@ final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
             VolumeHome home = volume.home();
             if (unknown.remove(context.directory().resolve(volume.id())) || home.directories().contains(context.node())
                     || home.moveTarget().equals(context.node())) {
-                wake(volume.instance());
+                wake(volume.unit());
             }
         }
         return unknown.stream().filter(Files::exists).toList();
@@ -105,10 +107,12 @@ final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
 
     @Override
     public void assign(List<InstanceSpec> instances) {
-        Map<InstanceKey, InstanceSpec> byKey = new HashMap<>();
+        Map<InstanceKey, InstanceSpec> byKey = new TreeMap<>();
         instances.forEach(spec -> byKey.putIfAbsent(spec.key(), spec));
-        Stream.concat(byKey.keySet().stream(), runners.keySet().stream()).toList().forEach(key -> withRunner(key, runner -> {
-            if (runner.users.assign(Optional.ofNullable(byKey.get(key)))) {
+        Map<InstanceKey, List<InstanceSpec>> byUnit =
+                byKey.values().stream().collect(Collectors.groupingBy(InstanceSpec::volumeUnit));
+        Stream.concat(byUnit.keySet().stream(), runners.keySet().stream()).toList().forEach(key -> withRunner(key, runner -> {
+            if (runner.users.assign(byUnit.getOrDefault(key, List.of()))) {
                 runner.wake();
             }
         }));
@@ -116,7 +120,7 @@ final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
 
     @Override
     public Optional<Obstacle> obstacle(InstanceSpec spec) {
-        return withRunner(spec.volumeOwner(), runner -> { }).users.obstacle(spec);
+        return withRunner(spec.volumeUnit(), runner -> { }).users.obstacle(spec);
     }
 
     @Override
@@ -126,7 +130,7 @@ final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
 
     @Override
     public Attachment attach(InstanceSpec spec, User user) throws IOException, InterruptedException {
-        return withRunner(spec.volumeOwner(), runner -> {
+        return withRunner(spec.volumeUnit(), runner -> {
             runner.users.enqueue(spec);
             runner.wake();
         }).users.attach(spec, user);
@@ -144,7 +148,8 @@ final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
     @Override
     public Map<Path, InstanceKey> directories() {
         Map<Path, InstanceKey> directories = new HashMap<>(foundAtStart);
-        runners.forEach((key, runner) -> runner.users.views().forEach(view -> directories.put(view.local().data(), key)));
+        runners.values().forEach(
+                runner -> runner.users.views().forEach(view -> directories.put(view.local().data(), view.volume().instance())));
         return directories;
     }
 

@@ -9,19 +9,22 @@ import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** The records of one instance's volumes as its keeper has last read them, with their directories. It blocks. */
+/** The records of one unit's volumes as its keeper has last read them, with their directories. It blocks. */
 final class VolumeRecords {
 
     private final KeeperContext context;
     private final InstanceKey instance;
     private final Map<String, LocalVolume> locals = new HashMap<>();
     private final Map<String, DirectoryStatus> statuses = new HashMap<>();
+    private final Set<String> locked = new HashSet<>();
     private List<Volume> volumes = List.of();
 
     VolumeRecords(KeeperContext context, InstanceKey instance) {
@@ -30,11 +33,11 @@ final class VolumeRecords {
     }
 
     void read() {
-        take(context.catalog().of(instance));
+        take(context.catalog().ofUnit(instance));
     }
 
     void updateAll(UnaryOperator<List<Volume>> change) {
-        take(context.catalog().update(instance, change));
+        take(context.catalog().updateUnit(instance, change));
     }
 
     /** Returns the record afterwards. */
@@ -73,6 +76,10 @@ final class VolumeRecords {
 
     /** A directory that cannot be read is neither used nor overwritten. */
     private DirectoryStatus inspect(Volume volume) {
+        if (!context.locks().tryLock(volume.id(), this)) {
+            return new DirectoryStatus(DirectoryStatus.Kind.FOREIGN, "");
+        }
+        locked.add(volume.id());
         try {
             return local(volume).statusFor(volume, context.node());
         } catch (IOException | DirectoryIteratorException e) {
@@ -83,13 +90,40 @@ final class VolumeRecords {
     }
 
     /** A recovery may have lost the record of a directory. Its program must not start on an empty one beside it. */
-    void requireNoOrphanOf(Volume added) throws IOException {
+    void requireNoOrphanOf(Volume added, List<Volume> ofDeployment) throws IOException {
         for (Path top : LocalVolume.allIn(context.directory())) {
-            if (!statuses.containsKey(top.getFileName().toString())
+            if (ofDeployment.stream().noneMatch(known -> top.endsWith(known.id()))
                     && new LocalVolume(top).marker().filter(marker -> marker.name().equals(added.fullName())).isPresent()) {
                 throw new IOException(context.node() + " has a volume of this name that the cloud does not know;"
                         + " 'lazuli status' says what to do");
             }
+        }
+    }
+
+    /** Whether no other keeper of the node has its directory. */
+    boolean isLocked(Volume volume) {
+        return locked.contains(volume.id());
+    }
+
+    boolean awaitsLock() {
+        return !volumes.stream().allMatch(this::isLocked);
+    }
+
+    /** Gives up the directories whose records have gone to other keepers, unless a program still uses them. */
+    void unlockFormer(Predicate<String> isUsed) {
+        unlock(id -> !statuses.containsKey(id) && !isUsed.test(id));
+    }
+
+    /** No pass may run. */
+    void unlockAll() {
+        unlock(id -> true);
+    }
+
+    private void unlock(Predicate<String> wanted) {
+        for (String id : locked.stream().filter(wanted).toList()) {
+            Optional.ofNullable(locals.remove(id)).ifPresent(LocalVolume::close);
+            locked.remove(id);
+            context.locks().unlock(id, this);
         }
     }
 
@@ -115,6 +149,6 @@ final class VolumeRecords {
     }
 
     void close() {
-        locals.values().forEach(LocalVolume::close);
+        unlockAll();
     }
 }

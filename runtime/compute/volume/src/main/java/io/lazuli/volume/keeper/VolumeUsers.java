@@ -1,6 +1,7 @@
 package io.lazuli.volume.keeper;
 
 import io.lazuli.fabric.volume.Volume;
+import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.host.volume.InstanceVolumes.Obstacle;
 import io.lazuli.host.volume.VolumeWriter;
@@ -19,13 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The programs that use the volumes of one instance, or wait for them. It admits them by the views that the keeper has published,
- * so a program restarts without the store. Any thread; the lock is never held during I/O.
+ * The programs that use the volumes of one instance or group, or wait for them. It admits them by the views that the keeper has
+ * published, so a program restarts without the store. Any thread; the lock is never held during I/O.
  */
 final class VolumeUsers implements VolumeWriter {
 
@@ -40,15 +43,17 @@ final class VolumeUsers implements VolumeWriter {
         final InstanceVolumes.User user;
         /** As they were at its start, by their names. */
         final Map<String, VolumeView> found = new HashMap<>();
+        /** The ids of the volumes that are prepared for it, and that it may be using. */
+        final Set<String> prepared = ConcurrentHashMap.newKeySet();
 
         Attached(InstanceSpec spec, InstanceVolumes.User user) {
             this.spec = spec;
             this.user = user;
-            spec.options().volumes().mounts().forEach(mount -> found.put(mount.name(), viewOf(mount).orElseThrow()));
+            spec.options().volumes().mounts().forEach(mount -> found.put(mount.name(), viewOf(spec, mount).orElseThrow()));
         }
 
-        boolean uses(Volume volume) {
-            return found.values().stream().anyMatch(view -> view.volume().id().equals(volume.id()));
+        boolean uses(String volumeId) {
+            return found.values().stream().anyMatch(view -> view.volume().id().equals(volumeId));
         }
 
         @Override
@@ -63,11 +68,12 @@ final class VolumeUsers implements VolumeWriter {
     }
 
     private final Clock clock;
+    private final Function<String, VolumeLayout> layouts;
     private final Runnable wakeKeeper;
     private final List<Attached> attached = new ArrayList<>();
     private final List<InstanceSpec> waiting = new ArrayList<>();
     private final Set<String> fenced = new HashSet<>();
-    private Optional<InstanceSpec> assigned = Optional.empty();
+    private List<InstanceSpec> assigned = List.of();
     private List<VolumeView> views = List.of();
     /** Why the keeper does not get on; empty if it does. */
     private String problem = "";
@@ -76,20 +82,21 @@ final class VolumeUsers implements VolumeWriter {
     private long starts;
     private long stops;
 
-    VolumeUsers(Clock clock, Runnable wakeKeeper) {
-        this.clock = clock;
+    VolumeUsers(KeeperContext context, Runnable wakeKeeper) {
+        this.clock = context.clock();
+        this.layouts = context.layouts();
         this.wakeKeeper = wakeKeeper;
     }
 
     /** Returns whether that is news. */
-    synchronized boolean assign(Optional<InstanceSpec> spec) {
-        boolean news = !spec.equals(assigned);
-        assigned = spec;
+    synchronized boolean assign(List<InstanceSpec> instances) {
+        boolean news = !instances.equals(assigned);
+        assigned = instances;
         notifyAll();
         return news;
     }
 
-    /** Who needs volumes: first the instance, then the runs that wait. */
+    /** Who needs volumes: first the instances, then the runs that wait. */
     synchronized List<InstanceSpec> demands() {
         return Stream.concat(assigned.stream(), waiting.stream()).toList();
     }
@@ -98,7 +105,7 @@ final class VolumeUsers implements VolumeWriter {
         return views;
     }
 
-    /** No program is admitted against the new views once this has returned. Returns whether the instance's obstacle differs. */
+    /** No program is admitted against the new views once this has returned. Returns whether an instance's obstacle differs. */
     boolean publish(List<VolumeView> next, String nextProblem) {
         return change(() -> {
             views = next;
@@ -115,11 +122,11 @@ final class VolumeUsers implements VolumeWriter {
         Map<InstanceVolumes.User, String> evicted = new HashMap<>();
         boolean news;
         synchronized (this) {
-            Optional<Obstacle> before = assigned.flatMap(this::obstacle);
+            List<Optional<Obstacle>> before = assigned.stream().map(this::obstacle).toList();
             change.run();
             fenced.retainAll(views.stream().map(VolumeView::token).collect(Collectors.toSet()));
             views = views.stream().map(view -> fenced.contains(view.token()) ? view.fenced() : view).toList();
-            news = !before.equals(assigned.flatMap(this::obstacle));
+            news = !before.equals(assigned.stream().map(this::obstacle).toList());
             attached.stream().filter(one -> one.spec.kind() == RoleKind.JOB)
                     .forEach(run -> eviction(run).ifPresent(reason -> evicted.put(run.user, reason)));
             notifyAll();
@@ -148,21 +155,21 @@ final class VolumeUsers implements VolumeWriter {
     synchronized Optional<Obstacle> obstacle(InstanceSpec spec) {
         List<Obstacle> all = new ArrayList<>();
         for (VolumeMount mount : spec.options().volumes().mounts()) {
-            viewOf(mount).ifPresentOrElse(view -> view.obstacle(spec, mount).ifPresent(all::add),
+            viewOf(spec, mount).ifPresentOrElse(view -> view.obstacle(spec, mount).ifPresent(all::add),
                     () -> all.add(new Obstacle(Obstacle.Kind.WAIT, "volume " + mount.name() + " is being prepared"
                             + (problem.isEmpty() ? "" : ": " + problem))));
         }
         attached.stream().filter(one -> isSameCopy(one.spec, spec)).flatMap(one -> eviction(one).stream())
                 .forEach(reason -> all.add(new Obstacle(Obstacle.Kind.STOP, reason)));
         if (spec.volumeVersion().awaitsJobs()) {
-            all.add(new Obstacle(Obstacle.Kind.WAIT, "the jobs of 'before-update' use its volumes first"));
+            all.add(new Obstacle(Obstacle.Kind.WAIT, spec.inGroup() ? "it starts after the jobs and roles before it"
+                    : "the jobs of 'before-update' use its volumes first"));
         }
         return all.stream().max(Comparator.comparing(Obstacle::kind));
     }
 
-    private Optional<VolumeView> viewOf(VolumeMount mount) {
-        return views.stream().filter(view -> !view.volume().isDeleted() && view.volume().mount().name().equals(mount.name()))
-                .findAny();
+    private Optional<VolumeView> viewOf(InstanceSpec spec, VolumeMount mount) {
+        return views.stream().filter(view -> VolumeChanges.mountOf(spec, view.volume()).equals(Optional.of(mount))).findAny();
     }
 
     /** Must precede {@link #attach}. It keeps the keeper from retiring. */
@@ -173,16 +180,12 @@ final class VolumeUsers implements VolumeWriter {
     }
 
     InstanceVolumes.Attachment attach(InstanceSpec spec, InstanceVolumes.User user) throws IOException, InterruptedException {
-        boolean isImage = spec.options().hasImage();
         Attached admitted = admit(spec, user);
         try {
             for (VolumeMount mount : spec.options().volumes().mounts()) {
                 VolumeView view = admitted.found.get(mount.name());
-                view.local().prepareForWrites(view.volume(), mount, user, isImage);
-                // A job beside an instance must not take its files away.
-                if (!isImage && isExclusive(spec)) {
-                    view.local().owners().reclaim(view.local().data());
-                }
+                view.local().prepareForWrites(view.volume(), spec.options().hasImage(),
+                        (directory, empty) -> prepare(admitted, mount, directory, empty));
             }
         } catch (IOException | RuntimeException e) {
             admitted.close();
@@ -192,20 +195,44 @@ final class VolumeUsers implements VolumeWriter {
         return admitted;
     }
 
+    /** Nobody changes the owners of a shared volume under another program. Nor does a job beside an instance take its files. */
+    private void prepare(Attached program, VolumeMount mount, Path directory, boolean empty) throws IOException {
+        InstanceSpec spec = program.spec;
+        VolumeView view = program.found.get(mount.name());
+        boolean alone = mount.shared() ? !isPreparedForAny(view.volume()) : isExclusive(spec);
+        if (mount.shared() && alone) {
+            program.user.prepareShared(mount, directory, empty, () -> layouts.apply(spec.key().deployment())
+                    .members(mount.name()).stream()
+                    .map(member -> new InstanceVolumes.Member(member.role().options().image(), member.mount())).toList());
+        } else if (empty) {
+            program.user.seed(mount, directory);
+        }
+        if (!empty) {
+            if (alone && !spec.options().hasImage()) {
+                view.local().owners().reclaim(directory);
+            }
+            program.prepared.add(view.volume().id());
+        }
+    }
+
+    private synchronized boolean isPreparedForAny(Volume volume) {
+        return attached.stream().anyMatch(one -> one.prepared.contains(volume.id()));
+    }
+
     private synchronized Attached admit(InstanceSpec spec, InstanceVolumes.User user) throws IOException, InterruptedException {
         long hopefulNanos = clock.nanos();
         try {
             while (!user.isCancelled()) {
                 // A copy that restarts has the spec of its first start.
-                Optional<InstanceSpec> wanted =
-                        spec.kind() == RoleKind.JOB ? Optional.of(spec) : assigned.filter(now -> isSameCopy(now, spec));
+                Optional<InstanceSpec> wanted = spec.kind() == RoleKind.JOB ? Optional.of(spec)
+                        : assigned.stream().filter(now -> isSameCopy(now, spec)).findAny();
                 Optional<Obstacle> obstacle = wanted.flatMap(this::obstacle);
                 hopefulNanos = isHopeless(spec) ? hopefulNanos : clock.nanos();
                 if (spec.kind() == RoleKind.JOB && obstacle.isPresent()
                         && (obstacle.get().kind() == Obstacle.Kind.FAIL || clock.nanos() - hopefulNanos > MAX_HOPELESS_NANOS)) {
                     throw new IOException(obstacle.get().reason());
                 }
-                boolean taken = isExclusive(spec) && attached.stream().anyMatch(one -> isExclusive(one.spec));
+                boolean taken = attached.stream().anyMatch(one -> takeTurns(one.spec, spec));
                 if (wanted.isPresent() && obstacle.isEmpty() && !taken && !paused) {
                     attached.add(new Attached(spec, user));
                     starts++;
@@ -220,13 +247,13 @@ final class VolumeUsers implements VolumeWriter {
     }
 
     private boolean isHopeless(InstanceSpec spec) {
-        return !problem.isEmpty() || spec.options().volumes().mounts().stream().flatMap(mount -> viewOf(mount).stream())
+        return !problem.isEmpty() || spec.options().volumes().mounts().stream().flatMap(mount -> viewOf(spec, mount).stream())
                 .anyMatch(view -> !view.isOwn() && view.volume().home().isHeld());
     }
 
     private void detach(Attached user) {
         synchronized (this) {
-            if (attached.remove(user) && (attached.isEmpty() || isExclusive(user.spec))) {
+            if (attached.remove(user) && (attached.isEmpty() || (isExclusive(user.spec) && !user.spec.inGroup()))) {
                 stops++;
             }
             notifyAll();
@@ -239,17 +266,35 @@ final class VolumeUsers implements VolumeWriter {
         return spec.kind() != RoleKind.JOB || spec.volumeVersion().number() != 0;
     }
 
+    /** The members of a group run side by side, because the version of their volumes keeps those of another version away. */
+    private static boolean takeTurns(InstanceSpec one, InstanceSpec other) {
+        return isExclusive(one) && isExclusive(other) && (!one.inGroup() || one.key().equals(other.key()));
+    }
+
     private static boolean isSameCopy(InstanceSpec one, InstanceSpec other) {
         return one.kind() == other.kind() && one.copy().equals(other.copy());
     }
 
     /** Whether a program that must end before this one starts still runs. */
     synchronized boolean hasPredecessorOf(InstanceSpec spec) {
-        return attached.stream().anyMatch(one -> isExclusive(one.spec) && !isSameCopy(one.spec, spec));
+        return attached.stream().map(one -> one.spec).anyMatch(other -> spec.inGroup() ? precedesInGroup(other, spec)
+                : isExclusive(other) && !isSameCopy(other, spec));
     }
 
-    synchronized boolean isUsed(Volume volume) {
-        return attached.stream().anyMatch(one -> one.uses(volume));
+    private boolean precedesInGroup(InstanceSpec other, InstanceSpec next) {
+        if (other.kind() != RoleKind.JOB) {
+            return assigned.stream().noneMatch(member -> isSameCopy(member, other));
+        }
+        return isExclusive(other) ? other.volumeVersion().number() != next.volumeVersion().number()
+                : next.volumeVersion().awaitsRuns();
+    }
+
+    boolean isUsed(Volume volume) {
+        return isUsed(volume.id());
+    }
+
+    synchronized boolean isUsed(String volumeId) {
+        return attached.stream().anyMatch(one -> one.uses(volumeId));
     }
 
     synchronized boolean hasRuns() {

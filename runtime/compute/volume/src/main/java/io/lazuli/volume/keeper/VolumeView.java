@@ -73,6 +73,9 @@ record VolumeView(Volume volume, LocalVolume local, DirectoryStatus status, long
         if (volume.isDeleted() || status.kind() == DirectoryStatus.Kind.LOST) {
             return volume.isDeleted() ? "was deleted" : "is lost";
         }
+        if (status.kind() == DirectoryStatus.Kind.FOREIGN && volume.sharing().isPresent()) {
+            return "waits until its former users have ended";
+        }
         return isOwn() ? releasing : volume.home().isHeld() ? "is on " + volume.home().node()
                 : volume.newest().isEmpty() ? "is being prepared" : "is being fetched from its snapshot";
     }

@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -87,19 +89,28 @@ record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricServ
         Found found = find(request, call);
         if (VolumeRequests.knows(found.volume(), request.requestId())) {
             // A repetition skips the quota, so it must order nothing, even if its id has been deleted since.
-            return update(found, volume -> found.requests().resume(volume, request.requestId())).detail();
+            return updateUnit(found, (named, volume) -> found.requests().resume(volume, request.requestId())).detail();
         }
         if (request.restore() == null) {
             quota.check(found.context().projectOf(found.volume()));
         }
-        return update(found, volume -> request.restore() == null
-                ? found.requests().snapshot(volume, request.requestId(), request.note())
-                : found.requests().restore(volume, request.requestId(), request.restore(), request.note())).detail();
+        return updateUnit(found, (named, volume) -> ordered(request, found.requests(), named, volume)).detail();
+    }
+
+    private static Volume ordered(VolumeApi.PlaceOrder order, VolumeRequests requests, Volume named, Volume volume) {
+        if (volume.equals(named)) {
+            return order.restore() == null ? requests.snapshot(volume, order.requestId(), order.note())
+                    : requests.restore(volume, order.requestId(), order.restore(), order.note());
+        }
+        GroupOrders group = new GroupOrders(requests, named);
+        return Boolean.TRUE.equals(order.alone()) ? volume
+                : order.restore() == null ? group.snapshot(volume, order.requestId(), order.note())
+                : group.restore(volume, order.requestId(), order.restore(), order.note());
     }
 
     @Override
     public VolumeApi.Detail cancel(VolumeApi.OfOrder request, Call call) {
-        return update(find(request, call), volume -> VolumeRequests.cancel(volume, request.requestId())).detail();
+        return updateUnit(find(request, call), (named, volume) -> VolumeRequests.cancel(volume, request.requestId())).detail();
     }
 
     @Override
@@ -108,9 +119,9 @@ record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricServ
             throw ApiException.invalid("'node' must name the node that holds the volume");
         }
         Found found = find(request, call);
-        List<Volume> before = catalog.of(found.volume().instance());
+        List<Volume> before = catalog.ofUnit(found.volume().unit());
         List<Volume> after =
-                catalog.update(found.volume().instance(), all -> found.requests().failOver(all, found.volume(), request.node()));
+                catalog.updateUnit(found.volume().unit(), all -> found.requests().failOver(all, found.volume(), request.node()));
         call.note("from " + request.node());
         List<String> held = before.stream().filter(one -> one.home().node().equals(request.node())).map(Volume::id).toList();
         return new VolumeApi.Volumes(VolumeReplies.summaries(
@@ -182,6 +193,18 @@ record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricServ
                         .filter(found.context()::shows).orElseThrow(() -> notFound(seen.fullName())), found.context());
     }
 
+    /** As {@link #update}, and in a group for all its volumes at once. The change gets the named volume, and then each one. */
+    private Found updateUnit(Found found, BinaryOperator<Volume> change) {
+        Volume seen = found.volume();
+        if (seen.id().isEmpty() || !seen.unit().isGroup()) {
+            return update(found, volume -> change.apply(volume, volume));
+        }
+        Function<List<Volume>, Volume> named = all -> all.stream().filter(one -> one.id().equals(seen.id()))
+                .filter(found.context()::shows).findAny().orElseThrow(() -> notFound(seen.fullName()));
+        return new Found(named.apply(catalog.updateUnit(seen.unit(), all -> all.stream()
+                .map(one -> found.context().shows(one) ? change.apply(named.apply(all), one) : one).toList())), found.context());
+    }
+
     private void requireUnused(Found found) {
         Volume volume = found.volume();
         String deployment = volume.instance().deployment();
@@ -204,7 +227,9 @@ record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricServ
         InstanceKey instance = found.volume().instance();
         if (found.context().declarationsOf(found.volume()).findAny().isPresent()
                 && Blocking.await(fabric.instances(Optional.of(instance.deployment()))).stream()
-                        .anyMatch(one -> one.key().equals(instance) && one.phase() != FabricService.InstancePhase.STOPPED)) {
+                        .filter(one -> instance.isGroup() ? found.context().mayBeUsedByRunOf(one.key().role(), found.volume())
+                                : one.key().equals(instance))
+                        .anyMatch(one -> one.phase() != FabricService.InstancePhase.STOPPED)) {
             throw VolumeRequests.conflict("VolumeInUse", found.volume(), "is in use until its instance has stopped; try again");
         }
     }

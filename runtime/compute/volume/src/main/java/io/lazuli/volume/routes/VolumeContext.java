@@ -82,7 +82,9 @@ record VolumeContext(DeclaredVolumes deployment, Set<String> presentNodes, long 
 
     /** The record learns of a new size only when an instance starts. */
     VolumeMount mountOf(Volume volume) {
-        return declarationsOf(volume).map(DeclaredVolumes.Declaration::mount).reduce(volume.mount(), (older, newer) -> newer);
+        VolumeMount newest = declarationsOf(volume).map(DeclaredVolumes.Declaration::mount)
+                .reduce(volume.mount(), (older, newer) -> newer);
+        return volume.isShared() ? volume.mount().withSize(newest.sizeBytes()) : newest;
     }
 
     Stream<DeclaredVolumes.Declaration> declarationsOf(Volume volume) {

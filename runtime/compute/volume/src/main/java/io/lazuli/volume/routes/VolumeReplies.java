@@ -35,7 +35,14 @@ final class VolumeReplies {
                 orNull(volume.home().moveTarget()), usage.usedBytes(), mount.sizeBytes(), volume.history().storedBytes(),
                 volume.newest().map(newest -> snapshot(newest, context)).orElse(null), usage.pauseMillis(),
                 orNull(usage.unsavedSinceMillis()), orNull(volume.retention().expiresAtMillis()), orNull(problem),
-                context.canFailOver(volume));
+                context.canFailOver(volume), volume.isShared() ? users(volume, context) : null,
+                volume.unit().isGroup() ? true : null);
+    }
+
+    private static List<VolumeApi.User> users(Volume volume, VolumeContext context) {
+        return context.deployment().layout().members(volume.mount().name()).stream()
+                .map(member -> new VolumeApi.User(member.role().name(), member.mount().path(), member.mount().readOnly()))
+                .sorted(Comparator.comparing(VolumeApi.User::role)).toList();
     }
 
     static VolumeApi.Detail detail(Volume volume, VolumeContext context) {

@@ -93,7 +93,7 @@ record VolumeRequests(VolumeContext context) {
         return volume.withHistory(volume.history().withoutUpload(tag));
     }
 
-    /** An instance needs all its volumes on one node, so all that this node holds are released together. */
+    /** An instance or a group needs all its volumes on one node, so all that this node holds are released together. */
     List<Volume> failOver(List<Volume> ofInstance, Volume named, String node) {
         List<Volume> held = ofInstance.stream().filter(one -> context.shows(one) && one.home().node().equals(node)).toList();
         if (held.stream().noneMatch(one -> one.id().equals(named.id()))) {

@@ -1,6 +1,7 @@
 package io.lazuli.volume.store;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -15,6 +16,7 @@ import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.VolumeMount;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.CommitLoop;
@@ -33,6 +35,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -50,7 +53,21 @@ public final class StoredVolumes implements VolumeCatalog {
     /** It is loaded with the first volume, not with the node. */
     private static final class Json {
         static final ObjectMapper MAPPER = JsonMapper.builder().addModule(new Jdk8Module())
-                .visibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE).build();
+                .visibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE)
+                .addMixIn(Volume.class, LaterFields.class).addMixIn(VolumeMount.class, LaterFields.class).build();
+    }
+
+    /** Earlier releases refuse a record with these fields, so they are written only where they are used. */
+    private interface LaterFields {
+
+        @JsonInclude(JsonInclude.Include.NON_ABSENT)
+        Optional<Volume.Sharing> sharing();
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean shared();
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean readOnly();
     }
 
     private final RowStore store;
@@ -126,10 +143,14 @@ public final class StoredVolumes implements VolumeCatalog {
                 if (!volume.equals(old)) {
                     ops.add(rowOf(volume));
                 }
+                if (old != null && !old.instance().equals(volume.instance())) {
+                    ops.add(new RowOp.Delete(keyOf(old)));
+                }
                 // The target of a move follows the snapshots.
                 if (old == null || (volume.home().move() != VolumeHome.Move.NONE && !volume.newest().equals(old.newest()))
                         || !volume.withHistory(old.history()).withUsage(old.usage()).equals(old)) {
-                    changed.add(volume.instance());
+                    changed.add(volume.unit());
+                    changed.add(old == null ? volume.unit() : old.unit());
                 }
             }
             left.values().forEach(volume -> ops.add(new RowOp.Delete(keyOf(volume))));

@@ -72,7 +72,7 @@ record VolumeHealth(Volume volume, Set<String> members, long nowMillis) {
         long sizeBytes = volume.mount().sizeBytes();
         String use = Sizes.format(usedBytes) + " of " + Sizes.format(sizeBytes);
         String raise = "raise its size with 'lazuli set " + volume.instance().deployment() + " --volume "
-                + volume.instance().role() + "." + volume.mount().name() + ",size=SIZE'";
+                + volume.flagName() + ",size=SIZE'";
         if (usedBytes > sizeBytes) {
             return trouble(Kind.VOLUME, "is over its size, with " + use, "", "its instance is stopped",
                     raise + ", or return to a smaller state with " + command("restore", " --snapshot N"));
@@ -130,7 +130,8 @@ record VolumeHealth(Volume volume, Set<String> members, long nowMillis) {
     }
 
     private Optional<Trouble> trouble(Kind kind, String problem, String cause, String consequence, String remedy) {
-        return Optional.of(new Trouble(ApiJson.word(kind), volume.instance().deployment(), volume.instance().role(), null,
+        return Optional.of(new Trouble(ApiJson.word(kind), volume.instance().deployment(),
+                volume.isShared() ? null : volume.instance().role(), null,
                 volume.fullName(), 1, null, "the volume " + volume.fullName() + " " + problem, cause, consequence, remedy));
     }
 }

@@ -5,6 +5,7 @@ import io.lazuli.fabric.volume.Snapshot.Cause;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.fabric.volume.VolumeHome;
+import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.host.volume.InstanceVolumes.Obstacle;
 import io.lazuli.kernel.Clock;
@@ -52,6 +53,7 @@ final class KeeperCloud implements Clock, AutoCloseable {
     final VolumeCatalog catalog = new StoredVolumes(store, new ChangeHints());
     final PackStore packs = new MemoryPacks();
     final FormatLevel level;
+    VolumeLayout layout = new VolumeLayout(KEY.deployment(), "default", 1, List.of(), false);
     boolean storageWorks = true;
     /** Unless a test changes it, volumes are those of an earlier release, whose lengths count. */
     Supplier<UUID> ids = UUID::randomUUID;
@@ -188,6 +190,7 @@ final class KeeperCloud implements Clock, AutoCloseable {
     /** Its keeper, and an agent that obeys the obstacles. */
     final class Node {
         final String name;
+        private final DirectoryLocks locks = new DirectoryLocks();
         /** Null while the instance does not run. */
         Program program;
         private Optional<InstanceSpec> assigned = Optional.empty();
@@ -202,14 +205,15 @@ final class KeeperCloud implements Clock, AutoCloseable {
         void crash() {
             Optional.ofNullable(keeper).ifPresent(VolumeKeeper::close);
             program = null;
-            users = new VolumeUsers(KeeperCloud.this, () -> { });
-            users.assign(assigned);
+            users = new VolumeUsers(context(), () -> { });
+            users.assign(assigned.stream().toList());
             keeper = new VolumeKeeper(context(), KEY, users, () -> { });
         }
 
         KeeperContext context() {
             return new KeeperContext(name, directory.resolve(name), catalog, KeeperCloud.this::packs, spec -> true,
-                    KeeperCloud.this, () -> ids.get(), Duration.ofMinutes(1), new ProjectPermits(1, 1), level);
+                    deployment -> layout, KeeperCloud.this, () -> ids.get(), Duration.ofMinutes(1), new ProjectPermits(1, 1),
+                    level, locks);
         }
 
         Path top() {
@@ -223,7 +227,7 @@ final class KeeperCloud implements Clock, AutoCloseable {
                 stop();
             }
             assigned = next;
-            users.assign(next);
+            users.assign(next.stream().toList());
         }
 
         void run(InstanceSpec spec) throws IOException, InterruptedException {

@@ -62,8 +62,8 @@ class KeeperRunnerTest {
         cloud = new KeeperCloud(directory);
         KeeperContext usual = cloud.node("first").context();
         keepers = new VolumeKeepers(new KeeperContext(usual.node(), usual.directory(), usual.catalog(), usual.packs(),
-                usual.isLiving(), new FailingClock(), usual.ids(), SNAPSHOT_INTERVAL, usual.periodicSnapshots(), usual.level()),
-                KIT.system());
+                usual.isLiving(), usual.layouts(), new FailingClock(), usual.ids(), SNAPSHOT_INTERVAL, usual.periodicSnapshots(),
+                usual.level(), usual.locks()), KIT.system());
         keepers.onChange(obstacleChanges::release);
         keepers.assign(List.of(SPEC));
         attachment = keepers.attach(SPEC, program);

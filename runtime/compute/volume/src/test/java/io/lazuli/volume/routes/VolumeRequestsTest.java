@@ -12,6 +12,7 @@ import io.lazuli.fabric.volume.Snapshot;
 import io.lazuli.fabric.volume.SnapshotRoot;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeHome;
+import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.fabric.volume.VolumeOrder;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.role.VolumeMount;
@@ -31,7 +32,8 @@ class VolumeRequestsTest {
     private static final SnapshotRoot OTHER = new SnapshotRoot("other", 1, 20);
     private static final Volume.Usage FAILING = new Volume.Usage(10, 0, 0, "the disk fails");
     private static final DeclaredVolumes DEPLOYMENT = new DeclaredVolumes(
-            Optional.of("blue"), 5, true, List.of(new DeclaredVolumes.Declaration(INSTANCE, MOUNT, true)), Map.of());
+            Optional.of("blue"), 5, true, List.of(new DeclaredVolumes.Declaration(INSTANCE, MOUNT, true)), Map.of(),
+            new VolumeLayout(INSTANCE.deployment(), "blue", 5, List.of(), false));
     private static final VolumeRequests UP = new VolumeRequests(new VolumeContext(DEPLOYMENT, Set.of("node-1"), 0));
     private static final VolumeRequests AWAY = new VolumeRequests(new VolumeContext(DEPLOYMENT, Set.of(), 0));
     private static final Volume FREE = volume(1);

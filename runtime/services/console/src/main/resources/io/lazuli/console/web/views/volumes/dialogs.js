@@ -21,7 +21,9 @@ export async function orderRestore(volume, { number, atMillis }) {
   const requestId = newRequestId();
   return await confirmDestroy({
     title: `Restore snapshot ${number}?`, names: [fullName(volume)], submit: 'Restore',
-    text: `The volume returns to its content of ${formatTime(atMillis)}. A running instance stops for that, and starts again.`,
+    text: `The volume returns to its content of ${formatTime(atMillis)}. ` + (volume.grouped
+      ? 'So do all other volumes of its group, whose instances stop for that, and start again.'
+      : 'A running instance stops for that, and starts again.'),
     recovery: 'A snapshot of the present content is taken first.',
     action: () => placeOrder(volume, requestId, { restore: number }),
   }) && requestId;
@@ -34,7 +36,8 @@ export async function failOver(volume) {
     title: `Go on without ${node}?`, submit: 'Fail over', typeName: deployment,
     text: `What was written since the newest snapshot is given up. `
       + `If ${node} can store it later, it appears as a stranded snapshot.`,
-    names: volumes.filter(other => other.role === role && other.index === index && other.node === node)
+    names: volumes.filter(other => other.node === node)
+      .filter(other => volume.grouped ? other.grouped : other.role === role && other.index === index)
       .map(({ name, newest }) => newest
         ? `${name} goes on from snapshot ${newest.number}, ${formatDuration(newest.ageMillis)} old`
         : `${name} has no snapshot, and starts anew`),

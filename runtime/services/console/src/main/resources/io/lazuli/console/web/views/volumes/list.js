@@ -19,6 +19,7 @@ const volumeTable = (view, more = []) => pagedTable(view, {
   columns: [
     { title: 'Volume', cell: volume => h('a', { href: volumeHref(volume) }, userText(fullName(volume))) },
     ...more,
+    { title: 'Used by', hideOnPhone: true, cell: ({ role, users }) => users?.map(user => user.role).join(', ') ?? role },
     {
       title: 'State', class: 'wide',
       cell: volume => h('span', stateBadge(volume), volume.problem && [' ', badge('Problem', 'warn')]),

@@ -71,8 +71,11 @@ function outcomeOf(made, snapshots) {
     : `Restored.${before ? ` Snapshot ${before.number} has what the volume held before.` : ''}`;
 }
 
-const placeOf = ({ deployment, path, state, node, movingTo }) => [
-  h('code', userText(path)), ' of ',
+const usersOf = users => users.map(({ role, path, readOnly }, at) =>
+  [at > 0 && ', ', `${role} at `, h('code', userText(path)), readOnly && ' (read-only)']);
+
+const placeOf = ({ deployment, path, users, state, node, movingTo }) => [
+  users?.length > 0 ? ['Shared by ', usersOf(users)] : h('code', userText(path)), ' of ',
   state === 'removed' ? deployment : h('a', { href: href(['deployments', deployment]) }, deployment),
   node && ` · on ${node}`, movingTo && ` · moving to ${movingTo}`,
 ];

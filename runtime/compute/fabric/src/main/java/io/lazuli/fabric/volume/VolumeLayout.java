@@ -1,0 +1,87 @@
+package io.lazuli.fabric.volume;
+
+import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.VolumeMount;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The roles that decide now who has which volume of a deployment. Pure.
+ *
+ * @param roles of one version; none unless the deployment is active
+ * @param updating whether an update is under way, which may yet be undone
+ */
+public record VolumeLayout(String deployment, String project, long createdAtMillis, List<RoleSpec> roles, boolean updating) {
+
+    /** A role with its mount of a shared volume. */
+    public record Member(RoleSpec role, VolumeMount mount) {}
+
+    /** The roles that share this volume, in the order of their start. Of those that start together, writers come first. */
+    public List<Member> members(String volume) {
+        Map<String, Integer> depths = new HashMap<>();
+        return roles.stream().flatMap(role -> role.ownVolumes().stream()
+                        .filter(mount -> mount.shared() && mount.name().equals(volume)).map(mount -> new Member(role, mount)))
+                .sorted(Comparator.comparingInt((Member member) -> depth(member.role(), depths))
+                        .thenComparing(member -> member.mount().readOnly()).thenComparing(member -> rank(member.role()))
+                        .thenComparing(member -> member.role().name())).toList();
+    }
+
+    /** The length of the longest chain of roles that it waits for. */
+    private int depth(RoleSpec role, Map<String, Integer> known) {
+        if (!known.containsKey(role.name())) {
+            known.put(role.name(), role.options().image().dependencies().stream().flatMap(name -> role(name).stream())
+                    .mapToInt(other -> depth(other, known) + 1).max().orElse(0));
+        }
+        return known.get(role.name());
+    }
+
+    /** The jobs of an update start before the instances, and other jobs after them. */
+    private static int rank(RoleSpec role) {
+        return role.options().beforeUpdate() > 0 ? 0 : role.kind() == RoleKind.JOB ? 2 : 1;
+    }
+
+    SortedSet<String> sharedNames() {
+        return roles.stream().flatMap(role -> role.ownVolumes().stream()).filter(VolumeMount::shared).map(VolumeMount::name)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    Optional<RoleSpec> role(String name) {
+        return roles.stream().filter(role -> role.name().equals(name)).findAny();
+    }
+
+    /** Whether a role has this volume of that instance or group. The number of instances does not matter. */
+    public boolean declares(InstanceKey owner, String volume) {
+        return owner.isGroup() ? sharedNames().contains(volume)
+                : role(owner.role()).filter(role -> hasOwn(role, volume)).isPresent();
+    }
+
+    public boolean declares(Volume volume) {
+        return declares(volume.instance(), volume.mount().name());
+    }
+
+    /** The instances that have a volume of this name for themselves. A role without instances counts with its first. */
+    List<InstanceKey> ownersOf(String volume) {
+        return roles.stream().filter(role -> hasOwn(role, volume))
+                .flatMap(role -> IntStream.range(0, Math.max(1, role.instances()))
+                        .mapToObj(index -> new InstanceKey(deployment, role.name(), index))).toList();
+    }
+
+    private static boolean hasOwn(RoleSpec role, String volume) {
+        return role.ownVolumes().stream().anyMatch(mount -> !mount.shared() && mount.name().equals(volume));
+    }
+
+    /** A volume of another project that had this name before is not the deployment's. */
+    boolean owns(Volume volume) {
+        return !volume.isDeleted() && !roles.isEmpty()
+                && (volume.owner().project().equals(project) || volume.owner().deploymentCreatedAtMillis() == createdAtMillis);
+    }
+}
