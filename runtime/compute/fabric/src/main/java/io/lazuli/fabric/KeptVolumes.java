@@ -1,6 +1,7 @@
 package io.lazuli.fabric;
 
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.volume.Volume;
 import io.lazuli.kernel.config.Sizes;
 import io.lazuli.spec.conf.PackageLimits;
 import io.lazuli.spec.conf.VolumeConf;
@@ -23,6 +24,11 @@ final class KeptVolumes {
     private final List<String> warnings = new ArrayList<>();
 
     KeptVolumes(List<RoleSpec> current, List<RoleSpec> target) {
+        this(current, target, List.of());
+    }
+
+    /** @param stored the records of the deployment's volumes. A role that has its own there does not begin to share */
+    KeptVolumes(List<RoleSpec> current, List<RoleSpec> target, List<Volume> stored) {
         for (RoleSpec role : target) {
             // The paths of an image mean nothing to a folder, nor the other way round.
             named(current, role).filter(now -> now.options().hasImage() == role.options().hasImage())
@@ -31,7 +37,7 @@ final class KeptVolumes {
                             .filter(mount -> VolumeConf.obstacle(role.kind(), role.options(), mount.shared()).isEmpty()).toList(),
                             role));
         }
-        target.forEach(role -> keepSharing(role, current));
+        target.forEach(role -> keepSharing(role, current, stored));
         Set<String> owners = target.stream().filter(role -> role.kind() != RoleKind.JOB && hasVolumes(role)).map(RoleSpec::name)
                 .collect(Collectors.toCollection(TreeSet::new));
         target.stream().filter(role -> role.kind() == RoleKind.JOB && role.options().isProgram() && !hasVolumes(role))
@@ -43,11 +49,13 @@ final class KeptVolumes {
     }
 
     /** A role with a volume of its own would not see what the others write. That includes one that has another name now. */
-    private void keepSharing(RoleSpec role, List<RoleSpec> current) {
+    private void keepSharing(RoleSpec role, List<RoleSpec> current, List<Volume> stored) {
         List<RoleSpec> alike = current.stream().filter(now -> now.options().hasImage() == role.options().hasImage()).toList();
         for (VolumeMount mount : role.ownVolumes()) {
             if (!mount.shared() && VolumeAdmission.shares(alike, mount.name())
-                    && VolumeAdmission.mount(current, role.name(), mount.name()).map(VolumeMount::shared).orElse(true)) {
+                    && VolumeAdmission.mount(current, role.name(), mount.name()).map(VolumeMount::shared).orElse(true)
+                    && stored.stream().noneMatch(own -> own.instance().role().equals(role.name())
+                            && own.mount().name().equals(mount.name()))) {
                 keysOf(role).put(VolumeConf.sharedKey(mount.name()), "on");
                 warnings.add("role '" + role.name() + "' goes on sharing the volume '" + mount.name()
                         + "', by a key that 'lazuli config' shows");

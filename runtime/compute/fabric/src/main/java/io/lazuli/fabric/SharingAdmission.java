@@ -3,9 +3,9 @@ package io.lazuli.fabric;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.VolumeLayout;
 import io.lazuli.fabric.volume.Regrouping;
 import io.lazuli.fabric.volume.Volume;
-import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.spec.conf.VolumeConf;
 import io.lazuli.spec.role.RoleSpec;
 import io.lazuli.spec.role.VolumeMount;
@@ -42,7 +42,7 @@ record SharingAdmission(List<RoleSpec> before, VolumeLayout next, Overrides over
             Volume volume = result.volumes().get(at);
             if (Regrouping.hasFiles(old) && !volume.instance().equals(old.instance())) {
                 warnings.add("volume " + old.fullName() + " goes on as " + volume.fullName() + ", with its files and snapshots");
-            } else if (Regrouping.hasFiles(old) && !next.declares(volume) && !rollback) {
+            } else if (Regrouping.hasFiles(old) && !volume.isDeclaredIn(next) && !rollback) {
                 requireNoRival(old);
                 before.forEach(role -> requireUncovered(role, old));
             }

@@ -20,6 +20,7 @@ import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DesiredCopy;
 import io.lazuli.fabric.deployment.Update;
 import io.lazuli.fabric.deployment.Version;
+import io.lazuli.fabric.volume.Volume;
 import io.lazuli.kernel.Failures;
 import io.lazuli.spec.role.RoleSpec;
 import java.util.List;
@@ -48,8 +49,10 @@ record VersionSwitches(ClusterUpdateService updates, VersionPreparer preparer, F
             return cancel(state, change);
         }
         HistoryEntry earlier = earlier(state, version);
-        return preparer.currentOverrides(state)
-                .thenCompose(current -> returnTo(state, earlier, basis(state, earlier, current), change));
+        CompletionStage<List<Volume>> stored = state.latest().roles().stream().anyMatch(RoleSpec::inGroup)
+                ? volumes.read(state) : CompletableFuture.completedStage(List.of());
+        return preparer.currentOverrides(state).thenCompose(current ->
+                stored.thenCompose(records -> returnTo(state, earlier, basis(state, earlier, current), change, records)));
     }
 
     /** The request that {@link #rollBack} would send, as far as it decides which instances end. */
@@ -127,12 +130,13 @@ record VersionSwitches(ClusterUpdateService updates, VersionPreparer preparer, F
         return restored.complete() ? restored.and(Overrides.ofCounts(current.counts())) : current;
     }
 
-    private CompletionStage<Accepted> returnTo(DeploymentState state, HistoryEntry earlier, Overrides basis, Change change) {
+    private CompletionStage<Accepted> returnTo(
+            DeploymentState state, HistoryEntry earlier, Overrides basis, Change change, List<Volume> stored) {
         String digest = earlier.packageDigest();
         int version = earlier.version();
         return preparer.prepare(state, Cause.ROLLBACK, digest, basis, change).thenCompose(target -> {
             SignInChanges lost = lostSignIns(state, target.roles(), change);
-            KeptVolumes kept = new KeptVolumes(state.latest().roles(), target.roles());
+            KeptVolumes kept = new KeptVolumes(state.latest().roles(), target.roles(), stored);
             Overrides overrides = basis.and(lost.keeping()).and(kept.keeping());
             return volumes.ofRollback(state, version, target.roles(), change.withData()).thenCompose(ofData ->
                     updates.start(state, Cause.ROLLBACK, digest, current -> overrides, withOrigin(change, earlier.origin()),

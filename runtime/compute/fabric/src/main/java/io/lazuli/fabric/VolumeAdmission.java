@@ -94,6 +94,9 @@ final class VolumeAdmission {
             } else if (next.isEmpty()) {
                 warnings.add(subject + "is not used afterwards, so it no longer keeps what is written to " + old.path()
                         + "; its files stay until 'lazuli volume delete'");
+            } else if (old.shared() && !next.get().shared() && shares(after, old.name())) {
+                warnings.add("role '" + role.name() + "' gets a new volume '" + old.name() + "' of its own, without the files"
+                        + " that the other roles share");
             } else if (!next.get().path().equals(old.path())) {
                 warnings.add(subject + "moves with its files from " + old.path() + " to " + next.get().path());
             }

@@ -2,10 +2,10 @@ package io.lazuli.fabric;
 
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.UpdateService.History;
+import io.lazuli.fabric.api.VolumeLayout;
 import io.lazuli.fabric.deployment.DeploymentInfos;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.volume.Volume;
-import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.spec.role.RoleSpec;
 import java.util.ArrayList;
 import java.util.List;

@@ -116,6 +116,22 @@ class ComposeFileTest {
     }
 
     @Test
+    void aNamedVolumeIsSharedUnlessOneInstanceMountsIt() throws Exception {
+        Config roles = roles(read("""
+                services:
+                  web: {image: a, volumes: ["files:/www:ro", "own:/own"]}
+                  init: {image: a, volumes: ["files:/files"]}
+                  worker: {image: a, scale: 2, volumes: ["spool:/spool", /cache]}
+                volumes: {files: , own: , spool: }
+                """));
+        assertEquals(ConfigFactory.parseString("files { path = /www, shared = true, read-only = true }, own.path = /own"),
+                roles.getConfig("web.volumes"));
+        assertTrue(roles.getBoolean("init.volumes.files.shared"));
+        assertEquals(ConfigFactory.parseString("spool { path = /spool, shared = true }, cache.path = /cache"),
+                roles.getConfig("worker.volumes"));
+    }
+
+    @Test
     void valuesOfVariablesStayOutOfTheServiceConf() throws Exception {
         write(".env", "PASS=hunter2\nOF_SHELL=file");
         write("app.env", "A=1\nB=${PASS}\nUNSET=1\nLEVEL=1");
@@ -174,7 +190,7 @@ class ComposeFileTest {
                 "11: ./conf: the link 'inner' leads out",
                 "12: ./empty is empty, and files are sent along read-only; data that the service writes needs a named volume",
                 "13: ./none does not exist", "15: IMAGE needs a value (choose one)", "16: 'b' and 'a' wait for each other",
-                "17: the volume 'data' is also mounted by 'a'", "18: the service 'a' has the name", "19: no shell");
+                "18: the service 'a' has the name", "19: no shell");
         assertRefused("services:\n  a: b: c", "2: this is not valid YAML");
         assertRefused("services: &loop {a: {<<: *loop, image: x}}", "1: 'a' is no key");
         assertRefused("", "1: this is no compose file");

@@ -19,6 +19,8 @@ class VolumeFlagsTest {
             ./data/            | *.volumes.data=on *.volumes.data.path=./data/
             ~/.node-red        | *.volumes.node-red=on *.volumes.node-red.path=~/.node-red
             a/My_files         | *.volumes.a-my-files=on *.volumes.a-my-files.path=a/My_files
+            data,shared        | *.volumes.data=on *.volumes.data.shared=on
+            web.data, RO = off | web.volumes.data=on web.volumes.data.read-only=off
             db:/var/db         | *.volumes.db=on *.volumes.db.path=/var/db
             web.a=b1,size=1,5G | web.volumes.a=on web.volumes.a.path=b1 web.volumes.a.size=1,5G
             """)

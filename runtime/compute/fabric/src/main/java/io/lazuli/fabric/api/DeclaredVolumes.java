@@ -1,6 +1,5 @@
 package io.lazuli.fabric.api;
 
-import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.role.VolumeMount;
 import java.util.List;

@@ -28,8 +28,9 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Keeps the {@link VolumeHomes} up to date, and stores the moves and regroupings of each {@link VolumePlan}. One exchange with the catalog is
- * under way at most. None is made before a deployment has a volume or a node is drained. A part of the controller's actor.
+ * Keeps the {@link VolumeHomes} up to date, and stores the moves and regroupings of each {@link VolumePlan}. One exchange with
+ * the catalog is under way at most. None is made before a deployment has a volume or a node is drained. A part of the
+ * controller's actor.
  */
 final class VolumeDriver {
 

@@ -111,7 +111,9 @@ final class VolumeHomes {
 
     /** Those that these instances declare. A group has all shared volumes, because some may be those of jobs. */
     List<Entry> ofUnit(InstanceKey unit, List<InstanceSpec> members) {
-        return Stream.concat(unit.isGroup() ? byInstance.getOrDefault(unit, List.of()).stream() : Stream.empty(),
-                members.stream().flatMap(spec -> of(spec).stream())).distinct().toList();
+        return Stream.concat(unit.isGroup() ? byInstance.getOrDefault(unit, List.of()).stream() : Stream.<Entry>empty(),
+                members.stream().flatMap(spec -> of(spec).stream())).distinct()
+                .filter(entry -> !unit.isGroup() || members.stream().allMatch(spec ->
+                        entry.record().mayBelongTo(spec.tenancy().project(), spec.deploymentCreatedAtMillis()))).toList();
     }
 }

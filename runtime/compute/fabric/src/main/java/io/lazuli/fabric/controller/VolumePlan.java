@@ -1,10 +1,10 @@
 package io.lazuli.fabric.controller;
 
+import io.lazuli.fabric.api.VolumeLayout;
 import io.lazuli.fabric.controller.VolumeHomes.Entry;
 import io.lazuli.fabric.volume.Regrouping;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeHome;
-import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.spec.instance.CopyId;
 import io.lazuli.spec.instance.InstanceKey;

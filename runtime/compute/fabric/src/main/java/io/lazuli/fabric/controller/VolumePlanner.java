@@ -2,12 +2,12 @@ package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.NodeNeeds;
+import io.lazuli.fabric.api.VolumeLayout;
 import io.lazuli.fabric.controller.CapacityLedger.Need;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.controller.VolumeHomes.Entry;
 import io.lazuli.fabric.deployment.VolumeDeclarations;
 import io.lazuli.fabric.volume.Regrouping;
-import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceSpec;

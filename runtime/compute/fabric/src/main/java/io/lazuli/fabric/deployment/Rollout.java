@@ -62,7 +62,8 @@ final class Rollout {
             DesiredCopy old = rolling.get(copy.spec().key());
             if (rolls(copy) && (old == null || old.spec().generation() != copy.spec().generation())) {
                 int step = current.role(copy.spec().key().role()).isEmpty() || isMigrated(copy) || isEarly(copy)
-                        || isOfGroup(copy) ? 0 : callersLackSecret && copy.spec().options().hasSignIn() ? SIGN_IN_STEP : stepOf(copy);
+                        || isOfGroup(copy) ? 0
+                        : callersLackSecret && copy.spec().options().hasSignIn() ? SIGN_IN_STEP : stepOf(copy);
                 newCopiesByStep.computeIfAbsent(step, first -> new ArrayList<>()).add(copy);
             }
         }

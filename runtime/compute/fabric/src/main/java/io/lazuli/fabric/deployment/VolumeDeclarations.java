@@ -1,7 +1,7 @@
 package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.DeclaredVolumes;
-import io.lazuli.fabric.volume.VolumeLayout;
+import io.lazuli.fabric.api.VolumeLayout;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.role.RoleSpec;
 import io.lazuli.spec.role.ScaleRule;
@@ -48,6 +48,7 @@ public final class VolumeDeclarations {
         Version version = state.update().filter(update -> new GroupUpdate(state.current(), update).hasSwitched())
                 .map(Update::target).orElseGet(state::latest);
         return new VolumeLayout(state.name(), state.tenancy().project(), state.createdAtMillis(),
-                state.phase() == DeploymentState.Phase.ACTIVE ? version.roles() : List.of(), state.update().isPresent());
+                state.phase() == DeploymentState.Phase.ACTIVE ? version.roles() : List.of(), version.number(),
+                state.update().isPresent());
     }
 }

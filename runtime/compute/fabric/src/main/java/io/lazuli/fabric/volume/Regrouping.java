@@ -1,5 +1,6 @@
 package io.lazuli.fabric.volume;
 
+import io.lazuli.fabric.api.VolumeLayout;
 import io.lazuli.spec.instance.InstanceKey;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -47,7 +48,7 @@ public final class Regrouping {
     public static Result of(VolumeLayout layout, List<Volume> records) {
         Regrouping step = new Regrouping(layout, records);
         layout.sharedNames().forEach(step::share);
-        step.volumes(volume -> volume.wasShared() && !layout.declares(volume)).forEach(step::handOver);
+        step.volumes(volume -> volume.wasShared() && !volume.isDeclaredIn(layout)).forEach(step::handOver);
         step.volumes(volume -> true).forEach(step::label);
         return new Result(List.copyOf(step.byId.values()), step.unsettled);
     }
@@ -60,6 +61,11 @@ public final class Regrouping {
 
     private void share(String name) {
         InstanceKey group = InstanceKey.ofGroup(layout.deployment());
+        if (candidatesFor(name).stream().anyMatch(Volume::isShared)) {
+            // An update that is undone has given these to members, who return to the shared one.
+            candidatesFor(name).stream().filter(own -> !own.isShared() && own.owner().version() > layout.version())
+                    .forEach(own -> put(own.setAside()));
+        }
         List<Volume> candidates = candidatesFor(name);
         List<Volume> filled = candidates.stream().filter(Regrouping::hasFiles).toList();
         if (filled.size() > 1) {
@@ -86,14 +92,16 @@ public final class Regrouping {
         }
     }
 
-    /** The shared volume and those of its members. If these are new or empty, also those that no role has any more. */
+    /** The volume that is or just was shared, and those of its members. If these are empty, also those that no role has. */
     private List<Volume> candidatesFor(String name) {
         List<String> members = namesOfMembers(name);
         List<Volume> named = volumes(volume -> volume.mount().name().equals(name)).stream()
                 .sorted(Comparator.comparing((Volume volume) -> !volume.isShared()).thenComparing(Volume::instance)).toList();
-        Predicate<Volume> ofMembers = volume -> volume.isShared() || members.contains(volume.instance().role());
+        boolean exists = named.stream().anyMatch(Volume::isShared);
+        Predicate<Volume> ofMembers = volume -> volume.isShared() || members.contains(volume.instance().role())
+                || (!exists && volume.wasShared() && !volume.sharing().orElseThrow().unused() && !volume.isDeclaredIn(layout));
         boolean found = named.stream().filter(ofMembers).anyMatch(volume -> volume.isShared() || hasFiles(volume));
-        return named.stream().filter(ofMembers.or(volume -> !found && !layout.declares(volume))).toList();
+        return named.stream().filter(ofMembers.or(volume -> !found && !volume.isDeclaredIn(layout))).toList();
     }
 
     /** A node that has lost it by a failover may still bring files. */
@@ -130,7 +138,7 @@ public final class Regrouping {
     private void label(Volume volume) {
         Volume.Sharing noted = volume.sharing().orElse(Volume.Sharing.NONE);
         String name = volume.mount().name();
-        if (!layout.declares(volume)) {
+        if (!volume.isDeclaredIn(layout)) {
             boolean awaited = layout.updating() || unsettled.keySet().stream().anyMatch(other -> other.endsWith("/" + name));
             put(volume.withSharing(new Volume.Sharing(volume.isShared(), noted.users(), noted.formerOwner(),
                     volume.wasShared() && (noted.unused() || !awaited))));
@@ -148,7 +156,8 @@ public final class Regrouping {
     }
 
     private List<Volume> volumes(Predicate<Volume> wanted) {
-        return byId.values().stream().filter(layout::owns).filter(wanted).toList();
+        return byId.values().stream().filter(volume -> !volume.isDeleted() && !layout.roles().isEmpty()
+                && volume.mayBelongTo(layout.project(), layout.createdAtMillis())).filter(wanted).toList();
     }
 
     private void put(Volume volume) {

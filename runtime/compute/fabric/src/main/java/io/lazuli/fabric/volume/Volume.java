@@ -1,5 +1,6 @@
 package io.lazuli.fabric.volume;
 
+import io.lazuli.fabric.api.VolumeLayout;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.role.VolumeMount;
 import java.util.List;
@@ -90,6 +91,16 @@ public record Volume(String id, InstanceKey instance, VolumeMount mount, long cr
     /** As commands name it: {@code deployment/role/index/name}. */
     public String fullName() {
         return instance + "/" + mount.name();
+    }
+
+    /** A deployment that has moved keeps its volumes. Those of another project that had its name before are not its own. */
+    public boolean mayBelongTo(String project, long deploymentCreatedAtMillis) {
+        return owner.project().equals(project) || owner.deploymentCreatedAtMillis() == deploymentCreatedAtMillis;
+    }
+
+    /** Whether a role has it. */
+    public boolean isDeclaredIn(VolumeLayout layout) {
+        return layout.declares(instance, mount.name());
     }
 
     /** As {@code --volume} names it. */

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Gives a volume that images share its first files and its owner. One run does that for all members, so the result does not depend
- * on who starts first. It is for the run's thread, and blocks.
+ * Gives a volume that images share its first files and its owner. One run does that for all members, so the result does not
+ * depend on who starts first. It is for the run's thread, and blocks.
  *
  * @param own the files of the run's container
  */

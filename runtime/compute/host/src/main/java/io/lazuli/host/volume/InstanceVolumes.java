@@ -84,6 +84,6 @@ public interface InstanceVolumes {
     /** Completes when the snapshots after the stops so far are stored or have failed. */
     CompletionStage<Void> flush();
 
-    /** Where the files of each volume are, with the volume's instance or group, from the node's start on. A directory need not exist. */
+    /** Where the files of each volume are, with its instance or group, from the node's start on. They need not exist. */
     Map<Path, InstanceKey> directories();
 }

@@ -87,13 +87,21 @@ final class VolumeItems {
         return item.properties().path(USERS).valueStream().map(JsonNode::asText).toList();
     }
 
-    /** Whether a role would find both. That includes a volume that is shared in only one of the cloud and the backup. */
+    /**
+     * Whether a role would find both. That includes a volume that is shared in only one of the cloud and the backup. One that no
+     * node has had is left out there, because this restore may have brought it, and the present roles have shared it meanwhile.
+     */
     static boolean competesWith(Item item, Volume volume) {
         InstanceKey owner = instanceOf(item);
-        boolean sameRole = volume.isShared() ? volume.users().contains(owner.role())
+        boolean sameRole = volume.isShared() ? volume.users().contains(owner.role()) && !isJustRestored(volume)
                 : owner.isGroup() && usersOf(item).contains(volume.instance().role());
         return hasNameOf(item, volume)
                 || (sameRole && !volume.isDeleted() && item.name().endsWith("/" + volume.mount().name()));
+    }
+
+    private static boolean isJustRestored(Volume volume) {
+        return volume.owner().highestVersion() == 0 && volume.home().directories().isEmpty()
+                && volume.sharing().filter(noted -> !noted.formerOwner().isEmpty()).isPresent();
     }
 
     static boolean hasAttributes(Item item) {

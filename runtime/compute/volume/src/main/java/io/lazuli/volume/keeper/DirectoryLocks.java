@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Gives each directory of a node to one keeper. A record can pass to another keeper at any time, while the former still stores the
- * directory or has a program on it. Any thread; it does not block. It has an entry for each record that a keeper has read.
+ * Gives each directory of a node to one keeper. A record can pass to another keeper at any time, while the former still stores
+ * the directory or has a program on it. Any thread; it does not block. It has an entry for each record that a keeper has read.
  */
 final class DirectoryLocks {
 

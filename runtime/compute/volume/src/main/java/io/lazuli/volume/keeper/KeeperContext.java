@@ -1,7 +1,7 @@
 package io.lazuli.volume.keeper;
 
+import io.lazuli.fabric.api.VolumeLayout;
 import io.lazuli.fabric.volume.VolumeCatalog;
-import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.spec.instance.InstanceSpec;

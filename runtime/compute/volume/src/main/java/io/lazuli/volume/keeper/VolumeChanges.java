@@ -1,11 +1,11 @@
 package io.lazuli.volume.keeper;
 
+import io.lazuli.fabric.api.VolumeLayout;
 import io.lazuli.fabric.volume.Regrouping;
 import io.lazuli.fabric.volume.Snapshot;
 import io.lazuli.fabric.volume.Snapshot.Cause;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeHome.Move;
-import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.fabric.volume.VolumeOrder;
 import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.instance.VolumeVersion;
@@ -57,7 +57,7 @@ final class VolumeChanges {
         }
         VolumeLayout layout = roles.get();
         Regrouping.Result next = Regrouping.of(layout, others);
-        return layout.declares(added) && !next.unsettled().containsKey(added.fullName())
+        return added.isDeclaredIn(layout) && !next.unsettled().containsKey(added.fullName())
                 && others.stream().noneMatch(other -> !other.isDeleted() && other.fullName().equals(added.fullName()));
     }
 

@@ -1,8 +1,8 @@
 package io.lazuli.volume.keeper;
 
+import io.lazuli.fabric.api.VolumeLayout;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeHome.Move;
-import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.fabric.volume.VolumeOrder;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceSpec;
@@ -317,7 +317,7 @@ final class VolumeKeeper {
         boolean ready = moving.stream().allMatch(volume -> volume.home().move() == Move.RELEASING) && !users.hasRuns();
         for (Volume volume : moving) {
             // Its first files may be those of an instance on this node. Jobs cannot bring them during a move.
-            ready &= records.local(volume).state() != Marker.State.UNSEEDED
+            ready &= volume.isShared() || records.local(volume).state() != Marker.State.UNSEEDED
                     || users.demands().stream().noneMatch(spec -> isFor(spec, volume) && !spec.volumeVersion().awaitsJobs());
         }
         return releaseOf("moves to another node", ready ? moving : List.of(), VolumeChanges::moved);

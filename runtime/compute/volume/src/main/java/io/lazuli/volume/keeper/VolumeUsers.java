@@ -1,7 +1,7 @@
 package io.lazuli.volume.keeper;
 
+import io.lazuli.fabric.api.VolumeLayout;
 import io.lazuli.fabric.volume.Volume;
-import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.host.volume.InstanceVolumes.Obstacle;
 import io.lazuli.host.volume.VolumeWriter;

@@ -36,10 +36,8 @@ record VolumeView(Volume volume, LocalVolume local, DirectoryStatus status, long
         return !isOwn() || !releasing.isEmpty();
     }
 
-    /** A deployment that has moved to another project keeps its volumes. */
     static boolean mayBelongTo(Volume volume, InstanceSpec spec) {
-        return volume.owner().project().equals(spec.tenancy().project())
-                || volume.owner().deploymentCreatedAtMillis() == spec.deploymentCreatedAtMillis();
+        return volume.mayBelongTo(spec.tenancy().project(), spec.deploymentCreatedAtMillis());
     }
 
     static boolean awaitsVersion(Volume volume, InstanceSpec spec) {

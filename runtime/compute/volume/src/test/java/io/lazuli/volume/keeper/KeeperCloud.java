@@ -1,11 +1,11 @@
 package io.lazuli.volume.keeper;
 
+import io.lazuli.fabric.api.VolumeLayout;
 import io.lazuli.fabric.volume.Snapshot;
 import io.lazuli.fabric.volume.Snapshot.Cause;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.fabric.volume.VolumeHome;
-import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.host.volume.InstanceVolumes.Obstacle;
 import io.lazuli.kernel.Clock;

@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.volume.VolumeApi;
 import io.lazuli.fabric.api.DeclaredVolumes;
+import io.lazuli.fabric.api.VolumeLayout;
 import io.lazuli.fabric.volume.Snapshot;
 import io.lazuli.fabric.volume.SnapshotRoot;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeHome;
-import io.lazuli.fabric.volume.VolumeLayout;
 import io.lazuli.fabric.volume.VolumeOrder;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.role.VolumeMount;
@@ -39,6 +39,17 @@ class VolumeRequestsTest {
     private static final Volume FREE = volume(1);
     private static final Volume HELD = FREE.withHome(VolumeHome.NONE.claimedBy("node-1", "token"));
     private static final Volume LOST = HELD.withHome(HELD.home().withLost("its directory is missing"));
+
+    @Test
+    void aGroupReturnsToAnInstantOnlyIfEachVolumeHasIt() {
+        Volume named = FREE.append(Snapshot.of(500, Snapshot.Cause.PERIODIC, OTHER, "", ""));
+        long number = named.history().lastNumber();
+        GroupOrders group = new GroupOrders(UP, named);
+        Volume withTwin = HELD.append(Snapshot.of(500, Snapshot.Cause.PERIODIC, OTHER, "", ""));
+
+        assertEquals(Optional.of(OTHER), group.restore(withTwin, "id", number, "").order().orElseThrow().content());
+        assertEquals("SnapshotIncomplete", assertThrows(ApiException.class, () -> group.restore(HELD, "id", number, "")).code());
+    }
 
     @Test
     void theStateTellsWhatMattersMost() {

@@ -1,4 +1,4 @@
-package io.lazuli.fabric.volume;
+package io.lazuli.fabric.api;
 
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.role.RoleKind;
@@ -18,9 +18,16 @@ import java.util.stream.IntStream;
  * The roles that decide now who has which volume of a deployment. Pure.
  *
  * @param roles of one version; none unless the deployment is active
+ * @param version the number of that version
  * @param updating whether an update is under way, which may yet be undone
  */
-public record VolumeLayout(String deployment, String project, long createdAtMillis, List<RoleSpec> roles, boolean updating) {
+public record VolumeLayout(
+        String deployment, String project, long createdAtMillis, List<RoleSpec> roles, int version, boolean updating) {
+
+    /** Of a version after all that have run. */
+    public VolumeLayout(String deployment, String project, long createdAtMillis, List<RoleSpec> roles, boolean updating) {
+        this(deployment, project, createdAtMillis, roles, Integer.MAX_VALUE, updating);
+    }
 
     /** A role with its mount of a shared volume. */
     public record Member(RoleSpec role, VolumeMount mount) {}
@@ -49,12 +56,12 @@ public record VolumeLayout(String deployment, String project, long createdAtMill
         return role.options().beforeUpdate() > 0 ? 0 : role.kind() == RoleKind.JOB ? 2 : 1;
     }
 
-    SortedSet<String> sharedNames() {
+    public SortedSet<String> sharedNames() {
         return roles.stream().flatMap(role -> role.ownVolumes().stream()).filter(VolumeMount::shared).map(VolumeMount::name)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    Optional<RoleSpec> role(String name) {
+    public Optional<RoleSpec> role(String name) {
         return roles.stream().filter(role -> role.name().equals(name)).findAny();
     }
 
@@ -64,12 +71,8 @@ public record VolumeLayout(String deployment, String project, long createdAtMill
                 : role(owner.role()).filter(role -> hasOwn(role, volume)).isPresent();
     }
 
-    public boolean declares(Volume volume) {
-        return declares(volume.instance(), volume.mount().name());
-    }
-
     /** The instances that have a volume of this name for themselves. A role without instances counts with its first. */
-    List<InstanceKey> ownersOf(String volume) {
+    public List<InstanceKey> ownersOf(String volume) {
         return roles.stream().filter(role -> hasOwn(role, volume))
                 .flatMap(role -> IntStream.range(0, Math.max(1, role.instances()))
                         .mapToObj(index -> new InstanceKey(deployment, role.name(), index))).toList();
@@ -77,11 +80,5 @@ public record VolumeLayout(String deployment, String project, long createdAtMill
 
     private static boolean hasOwn(RoleSpec role, String volume) {
         return role.ownVolumes().stream().anyMatch(mount -> !mount.shared() && mount.name().equals(volume));
-    }
-
-    /** A volume of another project that had this name before is not the deployment's. */
-    boolean owns(Volume volume) {
-        return !volume.isDeleted() && !roles.isEmpty()
-                && (volume.owner().project().equals(project) || volume.owner().deploymentCreatedAtMillis() == createdAtMillis);
     }
 }
