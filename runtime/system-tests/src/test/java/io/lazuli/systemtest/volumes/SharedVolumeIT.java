@@ -252,7 +252,7 @@ class SharedVolumeIT {
     private static String deployImages(String web, String news, int loneSeconds) throws IOException {
         Files.writeString(machine.folder(IMAGES).resolve("compose.yaml"),
                 "services:\n" + web + OTHER_SERVICES.formatted(news, loneSeconds));
-        return machine.lazuli("deploy apps/pair/compose.yaml --name pair" + (web.isEmpty() ? "" : " --web web:8080"));
+        return machine.lazuli("deploy apps/pair/compose.yaml --name pair --web " + (web.isEmpty() ? "none" : "web:8080"));
     }
 
     /** Returns the present state, whose first rows are those of the earlier one. */

@@ -8,6 +8,7 @@ import io.lazuli.host.packages.PackageTrees;
 import io.lazuli.host.sandbox.Sandbox;
 import io.lazuli.host.unsaved.WriteWatch;
 import io.lazuli.spec.conf.InvalidPackageException;
+import io.lazuli.spec.role.VolumeMount;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,7 +56,10 @@ public final class ProgramFiles {
             throws IOException, InvalidPackageException, InterruptedException {
         Path jar = code.jars().jar().toAbsolutePath();
         PackageFiles.Shape shape = PackageFiles.shapeOf(jar);
-        if (!shape.folder() || (shape.entries() < LARGE_ENTRIES && shape.sizeBytes() < LARGE_BYTES)) {
+        // Outside a sandbox, only the mount namespace of an overlay can have a read-only volume.
+        boolean needsMounts = code.grant().sandboxes().isEmpty()
+                && code.options().volumes().mounts().stream().anyMatch(VolumeMount::readOnly);
+        if (!shape.folder() || (!needsMounts && shape.entries() < LARGE_ENTRIES && shape.sizeBytes() < LARGE_BYTES)) {
             PackageFiles.unpack(jar, directory, cancelled);
             return new RunFiles(directory, shape.folder(), Optional.empty());
         }
