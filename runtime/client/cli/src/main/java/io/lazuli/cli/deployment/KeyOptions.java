@@ -56,8 +56,8 @@ public final class KeyOptions {
     private List<String> databases = List.of();
 
     @Option(names = "--volume", paramLabel = "VOLUME",
-            description = "Give each instance a directory that lasts: PATH, or [ROLE.]NAME[=PATH][,size=10G] "
-                    + "(default role: each program); may be repeated.")
+            description = "Give each instance a directory that lasts: PATH, or [ROLE.]NAME[=PATH][,size=10G][,shared][,ro] "
+                    + "(default role: each program). With 'shared' they all mount the same one; may be repeated.")
     private List<String> volumes = List.of();
 
     @Option(names = "--no-volume", paramLabel = "[ROLE.]NAME",
