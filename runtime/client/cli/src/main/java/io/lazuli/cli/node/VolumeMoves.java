@@ -104,8 +104,8 @@ public final class VolumeMoves {
 
     private Stream<DeploymentApi.Instance> instancesOf(Summary volume) {
         return Patience.patiently(() -> admin.call(DeploymentApi.INSTANCES, ListInstances.of(null))).instances().stream()
-                .filter(instance -> volume.users() != null ? volume.isUsedBy(instance.role())
-                        : volume.fullName().startsWith(instance.deployment() + "/" + instance.shortName() + "/"));
+                .filter(instance -> instance.deployment().equals(volume.deployment()) && volume.isUsedBy(instance.role())
+                        && (volume.users() != null || instance.index() == volume.index()));
     }
 
     /** The volumes of all projects. A cloud of an earlier version has none. */
