@@ -23,10 +23,6 @@ final class KeptVolumes {
     private final Map<String, Map<String, String>> keys = new TreeMap<>();
     private final List<String> warnings = new ArrayList<>();
 
-    KeptVolumes(List<RoleSpec> current, List<RoleSpec> target) {
-        this(current, target, List.of());
-    }
-
     /** @param stored the records of the deployment's volumes. A role that has its own there does not begin to share */
     KeptVolumes(List<RoleSpec> current, List<RoleSpec> target, List<Volume> stored) {
         for (RoleSpec role : target) {

@@ -49,10 +49,8 @@ record VersionSwitches(ClusterUpdateService updates, VersionPreparer preparer, F
             return cancel(state, change);
         }
         HistoryEntry earlier = earlier(state, version);
-        CompletionStage<List<Volume>> stored = state.latest().roles().stream().anyMatch(RoleSpec::inGroup)
-                ? volumes.read(state) : CompletableFuture.completedStage(List.of());
-        return preparer.currentOverrides(state).thenCompose(current ->
-                stored.thenCompose(records -> returnTo(state, earlier, basis(state, earlier, current), change, records)));
+        return preparer.currentOverrides(state).thenCompose(current -> volumes.readOfGroup(state)
+                .thenCompose(stored -> returnTo(state, earlier, basis(state, earlier, current), change, stored)));
     }
 
     /** The request that {@link #rollBack} would send, as far as it decides which instances end. */
@@ -65,8 +63,9 @@ record VersionSwitches(ClusterUpdateService updates, VersionPreparer preparer, F
         return preparer.currentOverrides(state).thenCompose(current -> {
             Overrides basis = basis(state, earlier, current);
             return preparer.prepare(state, Cause.ROLLBACK, earlier.packageDigest(), basis, change)
-                    .thenApply(target -> basis.and(lostSignIns(state, target.roles(), change).keeping())
-                            .and(new KeptVolumes(state.latest().roles(), target.roles()).keeping()))
+                    .thenCombine(volumes.readOfGroup(state), (target, stored) ->
+                            basis.and(lostSignIns(state, target.roles(), change).keeping())
+                                    .and(new KeptVolumes(state.latest().roles(), target.roles(), stored).keeping()))
                     .thenCompose(overrides -> preparer.prepare(state, Cause.ROLLBACK, earlier.packageDigest(), overrides, change))
                     .thenCombine(databases.of(state),
                             (target, own) -> target.withDatabases(DatabasePins.newest(target.databases(), own)))

@@ -121,7 +121,6 @@ final class VolumeAdmission {
     }
 
     static boolean shares(List<RoleSpec> roles, String volume) {
-        return roles.stream().flatMap(role -> role.ownVolumes().stream())
-                .anyMatch(mount -> mount.shared() && mount.name().equals(volume));
+        return roles.stream().anyMatch(role -> role.ownVolume(volume, true).isPresent());
     }
 }

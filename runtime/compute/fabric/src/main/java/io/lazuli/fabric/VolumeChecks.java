@@ -85,7 +85,11 @@ record VolumeChecks(FabricActors actors) {
 
     CompletionStage<List<Volume>> read(DeploymentState state) {
         return actors.volumes().of(state.name()).thenApply(all -> all.stream()
-                .filter(volume -> volume.owner().project().equals(actors.projectOf(state))
-                        || volume.owner().deploymentCreatedAtMillis() == state.createdAtMillis()).toList());
+                .filter(volume -> volume.mayBelongTo(actors.projectOf(state), state.createdAtMillis())).toList());
+    }
+
+    /** The deployment's volumes, or none if its roles share none. */
+    CompletionStage<List<Volume>> readOfGroup(DeploymentState state) {
+        return read(state, state.latest().roles().stream().filter(RoleSpec::inGroup).toList());
     }
 }

@@ -52,7 +52,8 @@ class ImageAdmissionTest {
 
     @Test
     void aRollbackFindsItsVolumeWithinThatOfTheLaterImage() {
-        Overrides kept = new KeptVolumes(version(WEB + "web.image = e"), version(WEB + "web.image = d")).keeping();
+        Overrides kept = new KeptVolumes(version(WEB + "web.image = e"), version(WEB + "web.image = d"), List.of())
+                .keeping();
         assertEquals(List.of("db", "db-data"),
                 roles(WEB + "web.image = d", kept.keys())[0].ownVolumes().stream().map(VolumeMount::name).toList());
     }

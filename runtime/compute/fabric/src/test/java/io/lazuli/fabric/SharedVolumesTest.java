@@ -121,7 +121,8 @@ class SharedVolumesTest {
 
     @Test
     void aRollbackKeepsTheSharing() {
-        KeptVolumes kept = new KeptVolumes(rolesOf("web", SHARED, "worker", SHARED), rolesOf("app", OWN, "worker", ""));
+        KeptVolumes kept =
+                new KeptVolumes(rolesOf("web", SHARED, "worker", SHARED), rolesOf("app", OWN, "worker", ""), List.of());
 
         assertEquals("on", kept.keeping().keys().get("app").get("volumes.data.shared"));
         assertEquals("on", kept.keeping().keys().get("worker").get("volumes.data.shared"));

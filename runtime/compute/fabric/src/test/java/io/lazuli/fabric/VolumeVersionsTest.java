@@ -89,10 +89,10 @@ class VolumeVersionsTest {
     void aRollbackKeepsVolumesSizesAndTheirJobs() throws InvalidPackageException {
         String earlier = DATA + ", tidy { kind = job, command = [sh] }";
         List<RoleSpec> now = roles(earlier + ", web.volumes.data.size = 20GB, work.volumes.a.path = b, tidy.volumes-of = work");
-        assertEquals(now, checked(earlier, new KeptVolumes(now, roles(earlier)).keeping()).roles());
+        assertEquals(now, checked(earlier, new KeptVolumes(now, roles(earlier), List.of()).keeping()).roles());
 
         List<RoleSpec> renamed = roles("web.volumes.other.path = data");
-        assertEquals(Overrides.NONE, new KeptVolumes(roles(DATA), renamed).keeping());
+        assertEquals(Overrides.NONE, new KeptVolumes(roles(DATA), renamed, List.of()).keeping());
         assertEquals(1, VolumeAdmission.warnings(roles(DATA), renamed).size());
     }
 

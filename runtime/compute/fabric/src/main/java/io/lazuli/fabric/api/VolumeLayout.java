@@ -35,8 +35,7 @@ public record VolumeLayout(
     /** The roles that share this volume, in the order of their start. Of those that start together, writers come first. */
     public List<Member> members(String volume) {
         Map<String, Integer> depths = new HashMap<>();
-        return roles.stream().flatMap(role -> role.ownVolumes().stream()
-                        .filter(mount -> mount.shared() && mount.name().equals(volume)).map(mount -> new Member(role, mount)))
+        return roles.stream().flatMap(role -> role.ownVolume(volume, true).map(mount -> new Member(role, mount)).stream())
                 .sorted(Comparator.comparingInt((Member member) -> depth(member.role(), depths))
                         .thenComparing(member -> member.mount().readOnly()).thenComparing(member -> rank(member.role()))
                         .thenComparing(member -> member.role().name())).toList();
@@ -68,17 +67,13 @@ public record VolumeLayout(
     /** Whether a role has this volume of that instance or group. The number of instances does not matter. */
     public boolean declares(InstanceKey owner, String volume) {
         return owner.isGroup() ? sharedNames().contains(volume)
-                : role(owner.role()).filter(role -> hasOwn(role, volume)).isPresent();
+                : role(owner.role()).flatMap(role -> role.ownVolume(volume, false)).isPresent();
     }
 
     /** The instances that have a volume of this name for themselves. A role without instances counts with its first. */
     public List<InstanceKey> ownersOf(String volume) {
-        return roles.stream().filter(role -> hasOwn(role, volume))
+        return roles.stream().filter(role -> role.ownVolume(volume, false).isPresent())
                 .flatMap(role -> IntStream.range(0, Math.max(1, role.instances()))
                         .mapToObj(index -> new InstanceKey(deployment, role.name(), index))).toList();
-    }
-
-    private static boolean hasOwn(RoleSpec role, String volume) {
-        return role.ownVolumes().stream().anyMatch(mount -> !mount.shared() && mount.name().equals(volume));
     }
 }

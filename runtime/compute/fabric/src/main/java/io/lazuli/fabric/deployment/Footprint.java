@@ -71,8 +71,7 @@ public record Footprint(Tenancy tenancy, int instances, long memoryMib, Set<Stri
     }
 
     private static Stream<String> rolesWith(Version version, String volume, boolean shared) {
-        return version.roles().stream().filter(role -> role.ownVolumes().stream()
-                .anyMatch(mount -> mount.name().equals(volume) && mount.shared() == shared)).map(RoleSpec::name);
+        return version.roles().stream().filter(role -> role.ownVolume(volume, shared).isPresent()).map(RoleSpec::name);
     }
 
     public static int instances(DeploymentState state) {

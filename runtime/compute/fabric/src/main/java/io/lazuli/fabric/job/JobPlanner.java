@@ -84,7 +84,7 @@ final class JobPlanner {
     }
 
     private Optional<DeploymentRequest> migrate(Version next) {
-        Predicate<JobRun> onOldData = run -> !run.isMigration() && view.migratesVolumesOf(run.role());
+        Predicate<JobRun> onOldData = run -> !run.isMigration() && view.updateNeedsVolumesOf(run.role());
         state.active().filter(run -> onOldData.test(run) && hasRoom()).forEach(run -> stop(run, "an update migrates its volume"));
         if (state.active().anyMatch(onOldData)) {
             return Optional.empty();
@@ -154,7 +154,7 @@ final class JobPlanner {
         }
         // Runs that may overlap must not pile up while no node takes them.
         boolean queued = state.active().anyMatch(run -> run.countsFor(job.name()) && run.isStartable(nowMillis));
-        boolean awaited = view.migratesVolumesOf(job) || view.deployment().migrating().flatMap(next -> next.role(job.name()))
+        boolean awaited = view.updateNeedsVolumesOf(job) || view.deployment().migrating().flatMap(next -> next.role(job.name()))
                 .filter(next -> next.options().beforeUpdate() > 0).isPresent();
         if (queued || awaited || !hasRoom() || isFull() || obstacle(job).isPresent() || cursor.nextMillis() > nowMillis) {
             return cursor;

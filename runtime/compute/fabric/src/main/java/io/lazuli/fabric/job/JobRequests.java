@@ -83,8 +83,10 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
         if (!view.deployment().missingSettings().isEmpty()) {
             return Optional.of(StopRules.textOfMissing(view.deployment()));
         }
-        if (view.migratesVolumesOf(role)) {
-            return Optional.of("an update of " + view.name() + " migrates the volume of this run; wait until it has ended");
+        if (view.updateNeedsVolumesOf(role)) {
+            return Optional.of("an update of " + view.name()
+                    + (view.replacesGroupOf(role) ? " replaces the roles that share" : " migrates")
+                    + " the volume of this run; wait until it has ended");
         }
         if (planner.isFull()) {
             return Optional.of(view.name() + " has " + JobPlanner.MAX_ACTIVE_RUNS + " runs that have not ended; wait for one");

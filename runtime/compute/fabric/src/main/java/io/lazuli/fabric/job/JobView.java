@@ -90,8 +90,8 @@ record JobView(DeploymentState deployment, JobCoordinators.Cloud cloud) {
                 && deployment.current().role(instance.role()).filter(role -> role.scaleRule().isSet()).isPresent());
     }
 
-    /** Whether the update under way migrates the volumes that a run of this role uses, or has migrated them. */
-    boolean migratesVolumesOf(RoleSpec role) {
+    /** Whether the update under way has the volumes of this role's runs to itself, for a migration or for a new group. */
+    boolean updateNeedsVolumesOf(RoleSpec role) {
         return deployment.update().filter(update -> update.migratedRoles(deployment.current())
                 .contains(role.options().volumes().ownerRole())).isPresent() || replacesGroupOf(role);
     }

@@ -61,11 +61,7 @@ public final class Regrouping {
 
     private void share(String name) {
         InstanceKey group = InstanceKey.ofGroup(layout.deployment());
-        if (candidatesFor(name).stream().anyMatch(Volume::isShared)) {
-            // An update that is undone has given these to members, who return to the shared one.
-            candidatesFor(name).stream().filter(own -> !own.isShared() && own.owner().version() > layout.version())
-                    .forEach(own -> put(own.setAside()));
-        }
+        setAsideThoseOfUndoneUpdate(candidatesFor(name));
         List<Volume> candidates = candidatesFor(name);
         List<Volume> filled = candidates.stream().filter(Regrouping::hasFiles).toList();
         if (filled.size() > 1) {
@@ -89,6 +85,14 @@ public final class Regrouping {
         others.forEach(other -> put(hasNeverHadFiles(other) ? VolumeDisposal.deleted(other) : other.setAside()));
         if (!chosen.isShared()) {
             put(chosen.withInstance(group).withSharing(new Volume.Sharing(true, List.of(), chosen.instance().toString(), false)));
+        }
+    }
+
+    /** An update that is undone may have given volumes to members, who return to the shared one. */
+    private void setAsideThoseOfUndoneUpdate(List<Volume> candidates) {
+        if (candidates.stream().anyMatch(Volume::isShared)) {
+            candidates.stream().filter(own -> !own.isShared() && own.owner().version() > layout.version())
+                    .forEach(own -> put(own.setAside()));
         }
     }
 

@@ -79,6 +79,11 @@ public record RoleSpec(
         return kind == RoleKind.JOB && !options.volumes().ownerRole().isEmpty() ? List.of() : options.volumes().mounts();
     }
 
+    /** Its own mount of the volume with this name, if that is shared or not as asked. */
+    public Optional<VolumeMount> ownVolume(String volume, boolean shared) {
+        return ownVolumes().stream().filter(mount -> mount.name().equals(volume) && mount.shared() == shared).findAny();
+    }
+
     /** Whether it mounts a shared volume, also as a job with the volumes of another role. */
     public boolean inGroup() {
         return options.volumes().inGroup();

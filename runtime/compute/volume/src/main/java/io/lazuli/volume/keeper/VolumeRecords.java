@@ -114,11 +114,6 @@ final class VolumeRecords {
         unlock(id -> !statuses.containsKey(id) && !isUsed.test(id));
     }
 
-    /** No pass may run. */
-    void unlockAll() {
-        unlock(id -> true);
-    }
-
     private void unlock(Predicate<String> wanted) {
         for (String id : locked.stream().filter(wanted).toList()) {
             Optional.ofNullable(locals.remove(id)).ifPresent(LocalVolume::close);
@@ -148,7 +143,8 @@ final class VolumeRecords {
         return locals.computeIfAbsent(volume.id(), id -> new LocalVolume(context.directory().resolve(id), context.level()));
     }
 
+    /** Gives up all directories. No pass may run. */
     void close() {
-        unlockAll();
+        unlock(id -> true);
     }
 }

@@ -29,8 +29,7 @@ record VolumeContext(DeclaredVolumes deployment, Set<String> presentNodes, long 
 
     /** The record of a deployment that has moved may still name its former project. */
     boolean shows(Volume volume) {
-        return !volume.isDeleted() && (projectOf(volume).equals(volume.owner().project())
-                || volume.owner().deploymentCreatedAtMillis() == deployment.createdAtMillis());
+        return !volume.isDeleted() && volume.mayBelongTo(projectOf(volume), deployment.createdAtMillis());
     }
 
     String projectOf(Volume volume) {

@@ -58,6 +58,7 @@ public final class StoredVolumes implements VolumeCatalog {
     }
 
     /** Earlier releases refuse a record with these fields, so they are written only where they are used. */
+    @SuppressWarnings("UnusedMethod") // Jackson reads the annotations.
     private interface LaterFields {
 
         @JsonInclude(JsonInclude.Include.NON_ABSENT)
