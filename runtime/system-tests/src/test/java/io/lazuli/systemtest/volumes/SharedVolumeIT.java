@@ -57,6 +57,7 @@ class SharedVolumeIT {
             roles.worker { kind = worker, instances = 2, command = [python3, rows.py, work], volumes.files.shared = true }
             roles.tick { kind = job, schedule = "* * * * *", command = [python3, rows.py, tick], volumes.files.shared = true }
             roles.check { kind = job, command = [python3, rows.py, check], volumes.files.shared = true }
+            roles.reader { kind = job, command = [sh, -c], volumes.files { shared = true, read-only = true } }
             """;
     private static final String WEB_SERVICE = """
               web:
@@ -119,10 +120,13 @@ class SharedVolumeIT {
 
         assertEquals(id, volume(PROGRAMS).id());
         assertEquals(1, sound(PROGRAMS, 0).get("web").get(0).asInt());
-        assertEquals(List.of("check", "tick", "web", "worker"),
+        assertEquals(List.of("check", "reader", "tick", "web", "worker"),
                 volume(PROGRAMS).users().stream().map(VolumeApi.User::role).toList());
         assertEquals(2, volumes(PROGRAMS).size());
         assertOnOneNode(PROGRAMS);
+        assertEquals("web", machine.run("lazuli", "run", "rows/reader", "--", "grep -hx web files/*").strip());
+        SealedMachine.Result write = machine.tryRun("lazuli", "run", "rows/reader", "--", "touch files/new");
+        assertTrue(write.toString().contains("Read-only file system"), write.toString());
     }
 
     @Test
@@ -192,12 +196,18 @@ class SharedVolumeIT {
 
     @Test
     @Order(5)
-    void aRestoreReturnsAllVolumesToOneInstant() {
+    void aRestoreAndARollbackWithDataReturnAllVolumesToOneInstant() {
         JsonNode before = sound(PROGRAMS, 0);
         long number = ApiJson.tree(machine.lazuli("volume snapshot rows/data --json")).get("snapshot").asLong();
         machine.run("curl", "-fsS", "-H", "Host: rows.localhost", SealedMachine.GATEWAY);
 
         machine.lazuli("volume restore rows/data --snapshot " + number);
+
+        assertEquals(before.get("web"), assertKeeps(PROGRAMS, before).get("web"));
+
+        machine.lazuli("set rows worker.NEWS=third");
+        machine.run("curl", "-fsS", "-H", "Host: rows.localhost", SealedMachine.GATEWAY);
+        machine.lazuli("rollback rows --with-data");
 
         assertEquals(before.get("web"), assertKeeps(PROGRAMS, before).get("web"));
     }
@@ -246,6 +256,23 @@ class SharedVolumeIT {
             machine.lazuli("start " + name);
             assertEquals(before.get(name).get("owners"), assertKeeps(name, before.get(name)).get("owners"));
             assertOnOneNode(name);
+        }
+    }
+
+    @Test
+    @Order(8)
+    void recoverKeepsTheGroupsWithTheirNewestWrites() {
+        Map<String, JsonNode> before = new HashMap<>();
+        BOTH.forEach(name -> before.put(name, sound(name, 0)));
+        machine.lazuli("down");
+        machine.run("mv", "cloud", "lost");
+
+        machine.lazuli("recover --from lost/node-1 lost/node-2 lost/node-3 --to cloud --confirm");
+        machine.lazuli("up --timeout 300");
+
+        for (String name : BOTH) {
+            assertOnOneNode(name);
+            assertEquals(before.get(name).get("owners"), assertKeeps(name, before.get(name)).get("owners"));
         }
     }
 
