@@ -871,6 +871,8 @@ tests:
         values: 600+0x9 601+0x60
       - series: 'lazuli_volume_waiting{job="lazuli", instance="a", volume="wiki/web/0/data"}'
         values: 0+0x9 1+0x60
+      - series: 'lazuli_volume_failed_over{job="lazuli", instance="a", volume="wiki/web/0/data"}'
+        values: 0+0x9 1+0x60
       - series: 'lazuli_volume_damaged{job="lazuli", instance="a", volume="wiki/web/0/data"}'
         values: 0+0x9 1+0x60
     alert_rule_test:
@@ -892,6 +894,12 @@ tests:
         exp_alerts:
           - exp_labels: {job: lazuli, severity: critical, volume: "wiki/web/0/data"}
             exp_annotations: {summary: "The volume wiki/web/0/data waits for its node or for a failover. See 'lazuli status'."}
+      - {alertname: LazuliVolumeFailedOver, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliVolumeFailedOver
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, volume: "wiki/web/0/data"}
+            exp_annotations: {summary: "The volume wiki/web/0/data has gone on without its node. See 'lazuli status'."}
       - {alertname: LazuliVolumeDamaged, eval_time: 9m, exp_alerts: []}
       - alertname: LazuliVolumeDamaged
         eval_time: 45m

@@ -486,6 +486,13 @@ groups:
         annotations:
           summary: "The volume {{ $labels.volume }} waits for its node or for a failover. See 'lazuli status'."
 
+      - alert: LazuliVolumeFailedOver
+        expr: max by (job, volume) (lazuli_volume_failed_over) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The volume {{ $labels.volume }} has gone on without its node. See 'lazuli status'."
+
       - alert: LazuliVolumeDamaged
         expr: max by (job, volume) (lazuli_volume_damaged) > 0
         for: 2m

@@ -37,7 +37,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
 
     enum Part {
         START, PEER, ENTITIES, QUEUE_ROLE, BLOBS, SWAP, GATEWAY, TLS, WORKFLOWS, SLEEPERS, SANDBOX, DECISION, DATABASE, TOKEN,
-        SIGN_IN, RESTORE, ARCHIVE, CHANGES, STEP_COST, NETWORK, VOLUME, IMAGE, DURABLE_ENTITIES, WAITS
+        SIGN_IN, RESTORE, ARCHIVE, CHANGES, STEP_COST, NETWORK, VOLUME, IMAGE, DURABLE_ENTITIES, WAITS, DURABLE_VOLUME
     }
 
     @Option(names = "--distribution", required = true, description = "The distribution to measure.")
@@ -61,7 +61,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
     @Option(names = "--parts", split = ",",
             description = "What to measure. GATEWAY needs nginx and wrk, SANDBOX bubblewrap, DATABASE pgbench and haproxy."
                     + " ARCHIVE needs pgbench, NETWORK wrk, VOLUME python3, IMAGE buildah, DURABLE_ENTITIES node and npm."
-                    + " TLS and the parts after it run only if named.")
+                    + " DURABLE_VOLUME needs python3. TLS and the parts after it run only if named.")
     private Set<Part> parts = EnumSet.range(Part.START, Part.GATEWAY);
 
     @Option(names = "--waits", split = ",", description = "The trials of WAITS. Each has its own number of nodes.")
@@ -91,6 +91,10 @@ public final class SpeedBenchmark implements Callable<Integer> {
 
     @Option(names = "--megabytes", defaultValue = "1000", description = "Of the database of RESTORE; for VOLUME in MiB.")
     private int megabytes;
+
+    @Option(names = "--minutes", defaultValue = "0",
+            description = "DURABLE_VOLUME then writes for so long, and measures the space and a restore ten minutes later.")
+    private int minutes;
 
     @Option(names = "--port-offset", defaultValue = "5000", description = "Of the clouds.")
     private int portOffset;
@@ -163,6 +167,9 @@ public final class SpeedBenchmark implements Callable<Integer> {
             }
             if (parts.contains(Part.VOLUME)) {
                 new VolumeLoad(cloud(distribution, nodes), table, roundCount).measure(directory, megabytes);
+            }
+            if (parts.contains(Part.DURABLE_VOLUME)) {
+                new DurableVolumeLoad(cloud(distribution, nodes), table).measure(directory, Duration.ofMinutes(minutes));
             }
             if (parts.contains(Part.DATABASE)) {
                 new DatabaseLoad(cloud(distribution, nodes), directory, servers, table).measure(rounds);

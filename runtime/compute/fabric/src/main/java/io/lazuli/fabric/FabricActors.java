@@ -27,7 +27,9 @@ import io.lazuli.fabric.project.WildcardRules;
 import io.lazuli.fabric.volume.VolumeLookup;
 import io.lazuli.fabric.volume.VolumeShares;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.MemberFacts;
 import io.lazuli.service.CloudNames;
+import io.lazuli.service.ClusterMembers;
 import io.lazuli.spec.instance.Tenancy;
 import io.lazuli.spec.role.RoleSpec;
 import io.lazuli.spec.web.WebRoleInfo;
@@ -107,6 +109,12 @@ final class FabricActors {
         }
         return projects.read().thenApply(table -> table.find(projectOf(state))
                 .map(project -> NetworkAdmission.warnings(roles, project.tenancy())).orElse(List.of()));
+    }
+
+    DurabilityWarnings durabilityWarnings() {
+        List<MemberFacts> members = new ClusterMembers(asking.system()).facts();
+        return new DurabilityWarnings(members.stream().filter(node -> node.nodeRoles().contains(MemberFacts.STORAGE)).count(),
+                members.stream().filter(node -> node.nodeRoles().contains(MemberFacts.COMPUTE)).count());
     }
 
     boolean hasReached(int formatLevel) {

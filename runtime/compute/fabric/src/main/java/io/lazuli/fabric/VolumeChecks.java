@@ -36,8 +36,20 @@ record VolumeChecks(FabricActors actors) {
             }
             VolumeLayout next =
                     new VolumeLayout(state.name(), actors.projectOf(state), state.createdAtMillis(), target.roles(), true);
-            return new SharingAdmission(before, next, target.overrides(), volumes).check(rollback);
+            return Stream.concat(new SharingAdmission(before, next, target.overrides(), volumes).check(rollback).stream(),
+                    ofDurability(before, target, state).stream()).toList();
         });
+    }
+
+    /** A change that keeps the package repeats no warning. */
+    private List<String> ofDurability(List<RoleSpec> before, DeployablePackage target, DeploymentState state) {
+        if (target.roles().stream().map(role -> role.options().volumes())
+                .noneMatch(volumes -> volumes.isDurable() || volumes.automaticFailover())) {
+            return List.of();
+        }
+        DurabilityWarnings warnings = actors.durabilityWarnings();
+        List<String> known = target.digest().equals(state.packageDigest()) ? warnings.of(before) : List.of();
+        return warnings.of(target.roles()).stream().filter(warning -> !known.contains(warning)).toList();
     }
 
     /** Gives sentences for people. Only a rollback with data can fail. */

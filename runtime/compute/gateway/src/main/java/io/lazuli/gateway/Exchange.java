@@ -9,6 +9,7 @@ import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.gateway.routing.Upstream;
 import io.lazuli.spec.role.HttpProtocol;
 import io.lazuli.spec.role.SignInRule;
+import io.lazuli.spec.web.AnswerGate;
 import io.lazuli.spec.web.EntityShortcut;
 import io.lazuli.spec.web.WebRoleInfo;
 import io.netty.buffer.ByteBuf;
@@ -257,6 +258,11 @@ final class Exchange implements RequestForwarder.Listener {
             fail(Page.bodyTooLarge(limits.bodyBytes()));
             return;
         }
+        AnswerGate gate = forwarder.upstream().listed().gate();
+        if (HeldAnswer.isNeeded(gate, request) && shared.barriers.isStalled(gate)) {
+            fail(Pages.CANNOT_STORE);
+            return;
+        }
         enter(State.SENT);
         long nowNanos = loop.nowNanos();
         if (call != null) {
@@ -405,9 +411,11 @@ final class Exchange implements RequestForwarder.Listener {
         if (isReconnectable()) {
             long graceNanos = loop.times.streamGraceNanos();
             if (AttemptTimeout.ofStream(limits, upstream, graceNanos, silentNanos, nowNanos) != AttemptTimeout.NONE
-                    || !hasPassed(role.signIn())) {
+                    || !hasPassed(role.signIn()) || upstream.isSuperseded()) {
                 endStream();
             }
+        } else if (upstream.isSuperseded()) {
+            forwarder.leaveFormerHolder();
         } else if (upstream.availability() == Upstream.Availability.LOST && forwarder.mayRepeat()
                 && (state == State.CONNECTING || !role.ready().isEmpty())) {
             forwarder.tryAnother();
@@ -473,10 +481,15 @@ final class Exchange implements RequestForwarder.Listener {
     /** Ends the request with an error of the gateway, on the deployment's own page if it has one. */
     @Override
     public void fail(Page page) {
-        answerWith(shared.customPages.error(role.info(), page));
+        // Any other error could invite a repetition of what the instance has done.
+        answerWith(shared.customPages.error(role.info(), forwarder.isHolding() ? Pages.OUTCOME_UNKNOWN : page));
     }
 
     private void endCall(GrpcStatus status, String message) {
+        if (status == GrpcStatus.UNAVAILABLE && forwarder.isHolding()) {
+            fail(Pages.OUTCOME_UNKNOWN);
+            return;
+        }
         end(status.httpStatus());
         answer.endCall(status, message);
     }

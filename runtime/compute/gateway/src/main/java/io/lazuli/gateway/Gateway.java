@@ -151,6 +151,10 @@ public final class Gateway implements AutoCloseable {
         shared.customPages.retryFailed();
     }
 
+    public Barriers barriers() {
+        return shared.barriers;
+    }
+
     public PrivatePorts privatePorts() {
         return privatePorts;
     }

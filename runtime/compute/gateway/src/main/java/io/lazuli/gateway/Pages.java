@@ -34,6 +34,10 @@ final class Pages {
             Page.error(HttpResponseStatus.TOO_MANY_REQUESTS, "Your address has sent too many requests. Try again later.");
     static final Page MAINTENANCE =
             Page.error(HttpResponseStatus.SERVICE_UNAVAILABLE, "This site is down for maintenance.").with("Retry-After", "60");
+    static final Page OUTCOME_UNKNOWN = Page.error(HttpResponseStatus.GATEWAY_TIMEOUT, "Outcome unknown: the application got the"
+            + " request, but the cloud cannot confirm that its writes are stored. Check the result before you repeat it.");
+    static final Page CANNOT_STORE = Page.error(HttpResponseStatus.SERVICE_UNAVAILABLE,
+            "The cloud cannot store the application's writes now, so it has not passed the request on.").with("Retry-After", "5");
     static final Page NO_PRIVATE_ROLE = Page.error(HttpResponseStatus.NOT_FOUND, "No web role has this private name.");
 
     private static final String READY_PATH = "/ready";

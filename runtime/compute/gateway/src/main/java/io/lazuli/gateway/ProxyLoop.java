@@ -36,6 +36,8 @@ final class ProxyLoop {
     private static final long STOP_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long REVIEW_INTERVAL_MILLIS = 100;
+    /** No volume fails over in less time. */
+    private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(10);
     /** Connections above the limit that stay open until their client has read the 503. More are just closed. */
     private static final int MAX_REFUSED_CONNECTIONS = 256;
     /** The large windows of uploads over HTTP/2 may fill a quarter of the loop's buffer memory. */
@@ -66,11 +68,15 @@ final class ProxyLoop {
     private boolean stopping;
     private boolean stoppingQuickly;
     private long stoppingSinceNanos;
+    private long reviewedNanos;
+    private long stallEndedNanos;
 
     ProxyLoop(VertxInternal vertx, EventLoop eventLoop, SharedState shared, SplittableRandom random) {
         this.eventLoop = eventLoop;
         this.shared = shared;
         this.random = random;
+        reviewedNanos = nowNanos();
+        stallEndedNanos = reviewedNanos;
         limits = shared.settings.limits();
         times = shared.settings.times();
         uploadWindows = new Semaphore((int) (bufferMemoryBytes() / UPLOAD_WINDOWS_PART / ClientStream.UPLOAD_WINDOW_BYTES));
@@ -80,6 +86,13 @@ final class ProxyLoop {
 
     long nowNanos() {
         return shared.clock.nanos();
+    }
+
+    /** Whether the loop has stood still since a request was sent, so that its table may have missed a whole failover. */
+    boolean hasStalledSince(long sentNanos) {
+        long nowNanos = nowNanos();
+        return (nowNanos - reviewedNanos >= STALL_NANOS && nowNanos - sentNanos >= STALL_NANOS)
+                || (stallEndedNanos - sentNanos >= STALL_NANOS);
     }
 
     boolean stoppingQuickly() {
@@ -163,6 +176,10 @@ final class ProxyLoop {
         }
     }
 
+    void schedule(Runnable task, long delayMillis) {
+        eventLoop.schedule(task, delayMillis, TimeUnit.MILLISECONDS);
+    }
+
     /** A gateway without connections does not wake up. */
     private void setTimer() {
         if (!timerSet && !(clients.isEmpty() && pool.isEmpty() && sessionPool.isEmpty() && portConnections.isEmpty())) {
@@ -177,6 +194,8 @@ final class ProxyLoop {
 
     private void review() {
         long nowNanos = nowNanos();
+        stallEndedNanos = nowNanos - reviewedNanos >= STALL_NANOS ? nowNanos : stallEndedNanos;
+        reviewedNanos = nowNanos;
         pool.closeExpired(nowNanos);
         sessionPool.review(nowNanos);
         List<BufferedConnection> buffered = new ArrayList<>();

@@ -82,6 +82,9 @@ final class RequestForwarder {
     private boolean connectionWasKept;
     private boolean askedOtherVersion;
     private boolean answerWasPaused;
+    /** Null unless the answer of this attempt waits for snapshots. */
+    private HeldAnswer held;
+    private boolean mayFailOver;
 
     RequestForwarder(ProxyLoop loop, Downstream client, RequestHead request, RouteTable.Match match, boolean https,
             Expectation expectation, ReplayBuffer replay, AnswerRelay answer, long startNanos, Listener listener) {
@@ -190,6 +193,10 @@ final class RequestForwarder {
     void send(boolean entities, CharSequence principalLines, boolean bodyBegun, long nowNanos) {
         WebInstance instance = upstream.listed();
         String strippedPrefix = match.strippedPrefix();
+        // The instance may be listed with other directories by the time of its answer.
+        held = HeldAnswer.isNeeded(instance.gate(), request) ? new HeldAnswer(loop, instance.gate().barrier(), new Releaser())
+                : null;
+        mayFailOver = instance.gate() != null;
         attempts.sent();
         client.progressed();
         sentAtNanos = nowNanos;
@@ -232,7 +239,12 @@ final class RequestForwarder {
     }
 
     long backlogBytes() {
-        return transport.backlogBytes();
+        return transport.backlogBytes() + (held == null ? 0 : held.bytes());
+    }
+
+    /** Whether the instance has answered, and the client has yet to get that. */
+    boolean isHolding() {
+        return held != null && !held.isEmpty();
     }
 
     void upstreamDrained() {
@@ -241,6 +253,49 @@ final class RequestForwarder {
     }
 
     void answerReceived(Object message) {
+        if (held == null || !held.add(message)) {
+            pass(message);
+            return;
+        }
+        replay.discard();
+        // The instance's idle time runs while its answer is held.
+        answerWasPaused = true;
+        if (held.isFull()) {
+            transport.pause();
+        }
+    }
+
+    /** Takes what a {@link HeldAnswer} lets go. */
+    private final class Releaser implements HeldAnswer.Listener {
+
+        @Override
+        public void pass(Object message) {
+            try {
+                RequestForwarder.this.pass(message);
+            } catch (RuntimeException e) {
+                client.abort(e);
+            }
+        }
+
+        @Override
+        public void passed() {
+            flushAnswer();
+            if (!client.congested() && transport != null) {
+                resumeAnswer();
+            }
+        }
+
+        @Override
+        public void outcomeUnknown() {
+            listener.fail(Pages.OUTCOME_UNKNOWN);
+        }
+    }
+
+    private void pass(Object message) {
+        if (mayFailOver && (upstream.isSuperseded() || loop.hasStalledSince(sentAtNanos))) {
+            leaveFormerHolder();
+            return;
+        }
         if (message instanceof HttpResponse head) {
             int status = head.status().code();
             if (status == HttpResponseStatus.NOT_FOUND.code() && askOtherVersion()) {
@@ -264,8 +319,17 @@ final class RequestForwarder {
         }
     }
 
+    /** The instance's volumes have gone on at another node, or may have, so nothing that it says counts. */
+    void leaveFormerHolder() {
+        if (mayRepeat()) {
+            tryAnother();
+        } else {
+            listener.fail(Pages.OUTCOME_UNKNOWN);
+        }
+    }
+
     private void keepConnection() {
-        if (transport instanceof UpstreamConnection connection) {
+        if (transport instanceof UpstreamConnection connection && !isHolding()) {
             long nowNanos = loop.nowNanos();
             // After a pause the instance may have finished long ago, and its idle time runs since then.
             long idleSinceNanos = answerWasPaused ? startNanos : nowNanos;
@@ -279,11 +343,16 @@ final class RequestForwarder {
         if (status != HttpResponseStatus.CONTINUE.code()) {
             replay.discard();
         }
-        boolean interim = status < HttpResponseStatus.OK.code() && status != HttpResponseStatus.SWITCHING_PROTOCOLS.code();
+        boolean interim = isInterim(head);
         listener.headReceived(head, interim);
         if (affinity != null && !interim && !askedOtherVersion) {
             affinity.addTo(head.headers(), upstream);
         }
+    }
+
+    static boolean isInterim(HttpResponse head) {
+        int status = head.status().code();
+        return status < HttpResponseStatus.OK.code() && status != HttpResponseStatus.SWITCHING_PROTOCOLS.code();
     }
 
     /** In an update or a share of a static site, a page names files that only the instances of its version have. */
@@ -307,10 +376,24 @@ final class RequestForwarder {
     }
 
     void resumeAnswer() {
-        transport.resume();
+        if (held == null || !held.isFull()) {
+            transport.resume();
+        }
+    }
+
+    private void afterHeld(Runnable event) {
+        if (held == null) {
+            event.run();
+        } else {
+            held.then(event);
+        }
     }
 
     void upstreamEnded() {
+        afterHeld(this::onUpstreamEnded);
+    }
+
+    private void onUpstreamEnded() {
         if (answer.tunnel()) {
             listener.endStream();
         } else if (mayRepeat() && client.isActive() && (connectionWasKept || !isWebSocketToHttp2())) {
@@ -326,6 +409,10 @@ final class RequestForwarder {
     }
 
     void streamReset(long errorCode) {
+        afterHeld(() -> onStreamReset(errorCode));
+    }
+
+    private void onStreamReset(long errorCode) {
         boolean refused = errorCode == Http2Error.REFUSED_STREAM.code();
         if (refused && !replay.discarded() && attempts.refused(upstream, loop.nowNanos())) {
             committed = false;
@@ -368,6 +455,10 @@ final class RequestForwarder {
     }
 
     void leaveUpstream() {
+        if (held != null) {
+            held.close();
+            held = null;
+        }
         if (turn != null) {
             turn.end();
             turn = null;

@@ -31,6 +31,7 @@ final class SharedState {
     final Clock clock;
     final Pages pages;
     final CustomPages customPages;
+    final Barriers barriers;
     final Origins origins;
     final RequestLog log;
     final VisitCounters visits = new VisitCounters();
@@ -63,6 +64,7 @@ final class SharedState {
         this.location = location;
         this.clock = clock;
         customPages = new CustomPages(clock);
+        barriers = new Barriers(clock);
         portLimiter = new PortLimiter(settings.ports(), settings.security().descriptors());
         pages = new Pages(location, settings.security(), () -> stopping ? Optional.of("this node is stopping") : obstacle.get());
         origins = new Origins(Stream.concat(Stream.of(location.port(), location.sharedPort()), settings.publicPorts().stream())

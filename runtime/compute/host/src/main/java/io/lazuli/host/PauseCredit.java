@@ -1,5 +1,6 @@
 package io.lazuli.host;
 
+import io.lazuli.kernel.Clock;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
@@ -10,6 +11,7 @@ public final class PauseCredit {
     private static final Duration MIN_EXTENSION = Duration.ofMillis(100);
 
     private final LongSupplier pausedNanos;
+    private final long beganNanos = Clock.system().nanos();
     private long spentNanos;
 
     /** @param pausedNanos the sum of the run's pauses so far */
@@ -20,6 +22,14 @@ public final class PauseCredit {
 
     public boolean isLeft() {
         return pausedNanos.getAsLong() > spentNanos;
+    }
+
+    /**
+     * Whether pauses have taken most of the time so far, so that a failed check proves nothing. The frequent pauses of a durable
+     * role take a third at most.
+     */
+    public boolean excusesFailure() {
+        return 2 * (pausedNanos.getAsLong() - spentNanos) > Clock.system().nanos() - beganNanos;
     }
 
     /** Returns whether a tick of a {@link Countdown} is paid from the credit, and so does not count. */

@@ -18,6 +18,7 @@ import io.lazuli.storage.store.wiring.Stores;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -135,6 +136,20 @@ public final class ClusterView implements CloudView {
                 .filter(name -> seen.found().links().hears(name)
                         || seen.nodes().stream().anyMatch(node -> node.id().equals(name) && node.state().equals("up")))
                 .collect(Collectors.toSet()));
+    }
+
+    /** See {@link Hooks.FlappingNodes}. Of the two ends of a link it is the one that is out, or has only just joined again. */
+    CompletionStage<Map<String, String>> flappingNodes() {
+        return health().thenApply(health -> {
+            Map<String, String> found = new HashMap<>();
+            for (Links.Broken link : health.links().broken()) {
+                health.nodes().stream().filter(node -> node.id().equals(link.from()) || node.id().equals(link.to()))
+                        .max(Comparator.comparing((NodeStatus node) -> !node.state().equals("up"))
+                                .thenComparingLong(NodeStatus::startedAtMillis))
+                        .ifPresent(node -> found.put(node.id(), link.problem()));
+            }
+            return found;
+        });
     }
 
     /** Says who hears the storage node at this Raft address now. It is empty if nobody does, and if the node is well. */

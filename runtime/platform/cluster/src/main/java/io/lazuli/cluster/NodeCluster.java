@@ -68,6 +68,7 @@ public final class NodeCluster implements Service {
         node.provide(ClusterView.class, view);
         node.provide(PeerPorts.class, ports);
         node.provide(Hooks.HeardNodes.class, view::heardAmong);
+        node.provide(Hooks.FlappingNodes.class, view::flappingNodes);
         // This leader downs a node for a broken link. It must have seen the fault before, to remember it while that node starts.
         node.repeat(new Periodic.OnEveryNode("link-watch", LINK_WATCH_INTERVAL, () -> {
             if (node.leadsStore() && !Cluster.get(node.system()).state().unreachable().isEmpty()) {

@@ -6,11 +6,13 @@ import io.lazuli.kernel.MemberFacts;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
 
 /** What this node knows of the cluster's members now, itself included. Any thread. */
@@ -42,6 +44,16 @@ public record ClusterMembers(ActorSystem<?> system) {
     public List<MemberFacts> facts() {
         return all().map(member -> MemberFacts.ofClusterRoles(member.getRoles())).distinct()
                 .sorted(Comparator.comparing(MemberFacts::node)).toList();
+    }
+
+    /** The names of those that are up or leave in order, and can be reached. It is empty while this node is not up. */
+    public Set<String> reachable() {
+        Cluster cluster = Cluster.get(system);
+        Set<Member> unreachable = cluster.state().getUnreachable();
+        return cluster.selfMember().status() != MemberStatus.up() ? Set.of() : all()
+                .filter(member -> member.status() == MemberStatus.up() || member.status() == MemberStatus.leaving())
+                .filter(member -> !unreachable.contains(member))
+                .map(member -> MemberFacts.ofClusterRoles(member.getRoles()).node().value()).collect(Collectors.toSet());
     }
 
     /** Their values of {@code lazuli.node.host}. */

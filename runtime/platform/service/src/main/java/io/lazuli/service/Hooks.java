@@ -162,6 +162,11 @@ public final class Hooks {
         CompletionStage<Set<String>> among(Set<String> nodes);
     }
 
+    /** Finds the nodes that the cluster removes again and again over a broken link, with the links' problems in words. */
+    public interface FlappingNodes {
+        CompletionStage<Map<String, String>> find();
+    }
+
     /** Tells the kind of a deployment's role, such as {@code web}. It is empty if there is no such deployment or role. */
     public interface RoleKinds {
         CompletionStage<Optional<String>> of(String deployment, String role);

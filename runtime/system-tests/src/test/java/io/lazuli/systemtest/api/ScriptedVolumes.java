@@ -16,7 +16,7 @@ final class ScriptedVolumes {
 
     private static final VolumeApi.Snapshot SNAPSHOT = new VolumeApi.Snapshot(7, 400, 30_000, "manual", 2, 5, 3, "r1", "a note");
     private static final VolumeApi.Summary VOLUME = new VolumeApi.Summary("shop", "web", 0, "data", "0a1b", "default", "data",
-            "in-use", "node-1", null, 5, 1024, 90, SNAPSHOT, 12, null, null, null, false, null, null);
+            "in-use", "node-1", null, 5, 1024, 90, SNAPSHOT, 12, null, null, null, false, null, null, null);
     private static final VolumeApi.Volumes ALL = new VolumeApi.Volumes(List.of(VOLUME));
     private static final VolumeApi.Detail DETAIL =
             new VolumeApi.Detail(VOLUME, List.of(SNAPSHOT), new VolumeApi.Order("r2", true, 500));

@@ -154,12 +154,14 @@ public final class VolumeApi {
      * @param role {@link #SHARED_ROLE} if roles share it
      * @param users the roles that mount it; null unless it is shared
      * @param grouped null unless it is shared, or its role mounts one that is. All such volumes of a deployment lie on one node
+     * @param protection null unless it is durable or fails over by itself
      */
     public record Summary(
             String deployment, String role, int index, String name, @Nullable String id, String project, String path,
             String state, @Nullable String node, @Nullable String movingTo, long usedBytes, long sizeBytes, long storedBytes,
             @Nullable Snapshot newest, long pauseMillis, @Nullable Long unsavedSinceMillis, @Nullable Long expiresAtMillis,
-            @Nullable String problem, boolean canFailOver, @Omittable List<User> users, @Omittable Boolean grouped) {
+            @Nullable String problem, boolean canFailOver, @Omittable List<User> users, @Omittable Boolean grouped,
+            @Omittable Protection protection) {
 
         /** Whether this role mounts it. */
         public boolean isUsedBy(String other) {
@@ -177,6 +179,13 @@ public final class VolumeApi {
      */
     public record Detail(Summary volume, List<Snapshot> snapshots, @Nullable Order order) {}
 
+    /**
+     * @param durable whether a role holds its answers until the volume is stored
+     * @param failover {@code manual}; {@code ready} if it needs no person; {@code unready} if it still would
+     * @param standby the node that keeps a copy, or has begun to
+     */
+    public record Protection(boolean durable, String failover, @Nullable String standby) {}
+
     /** A role that mounts a shared volume. */
     public record User(String role, String path, boolean readOnly) {}
 
@@ -184,7 +193,8 @@ public final class VolumeApi {
 
     /**
      * @param ageMillis by the cloud's clock
-     * @param cause {@code periodic, stop, update, manual, before-restore, restored} or {@code stranded}
+     * @param cause {@code periodic, stop, update, manual, before-restore, restored, stranded}, or {@code head} for the newest
+     *     state of a durable volume, which the next one may replace
      * @param version of the deployment that had used the volume last
      */
     public record Snapshot(

@@ -64,6 +64,11 @@ public final class KeyOptions {
             description = "Run without this volume. Its files are kept; may be repeated.")
     private List<String> removedVolumes = List.of();
 
+    @Option(names = "--durable",
+            description = "Hold the answers of the role web to writes until its volumes are stored, and fail over without a "
+                    + "person. For another role, write --key ROLE.durable=on.")
+    private boolean durable;
+
     @Option(names = "--key", paramLabel = "[ROLE.]KEY=VALUE",
             description = "Any other key of service.conf, such as start-timeout=10m (default role: web) or databases=shop; "
                     + "may be repeated.")
@@ -126,6 +131,9 @@ public final class KeyOptions {
         Stream.of(of("health", health), of("affinity", affinity), of("sessions", sessions), of("fallback", fallback),
                 of("identity", identity), of("sign-in", signIn)).forEach(all::addAll);
         all.addAll(VolumeFlags.keys(volumes, removedVolumes, System.getProperty("user.home", "")));
+        if (durable) {
+            all.add(DEFAULT_ROLE + ".durable=on");
+        }
         if (isPrivate) {
             all.add(DEFAULT_ROLE + ".private=true");
         }

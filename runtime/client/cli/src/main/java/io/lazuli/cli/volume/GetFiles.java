@@ -20,6 +20,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "get", description = "Fetches a file or a directory from a snapshot. Without --to it lists the directory.")
 final class GetFiles extends OneVolume {
 
+    private static final long LASTING_HEAD_MILLIS = 60_000;
+
     @Parameters(index = "1", arity = "0..1", paramLabel = "PATH",
             description = "Within the volume: notes.txt, and not data/notes.txt. The default is all of it.")
     private String path = "";
@@ -45,8 +47,9 @@ final class GetFiles extends OneVolume {
             if (volume.newest() == null) {
                 throw new CliException(volume.fullName() + " has no snapshot yet");
             }
-            number = volume.newest().number();
-            console().note("This is " + VolumeText.aged(volume.newest()) + "."
+            VolumeApi.Snapshot newest = lastingSnapshot(volume);
+            number = newest.number();
+            console().note("This is " + VolumeText.aged(newest) + "."
                     + (volume.state().equals("in-use") ? " 'lazuli volume snapshot " + name + "' takes a new one." : ""));
         }
         try {
@@ -64,6 +67,14 @@ final class GetFiles extends OneVolume {
         } catch (IOException e) {
             throw new CliException("not all was fetched: " + reason(e));
         }
+    }
+
+    /** A young head may be replaced before its files are read. */
+    private VolumeApi.Snapshot lastingSnapshot(VolumeApi.Summary volume) {
+        VolumeApi.Snapshot newest = volume.newest();
+        return !newest.cause().equals("head") || newest.ageMillis() >= LASTING_HEAD_MILLIS ? newest
+                : show(volume).value().snapshots().reversed().stream()
+                        .filter(one -> !one.cause().equals("head") && !one.cause().equals("stranded")).findFirst().orElse(newest);
     }
 
     private void list(VolumeApi.Summary volume) {

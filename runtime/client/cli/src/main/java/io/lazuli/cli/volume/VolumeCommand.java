@@ -138,6 +138,9 @@ public final class VolumeCommand {
                         + "' moves it without a loss");
             }
             warn(held.stream().filter(one -> one.problem() != null).map(one -> one.fullName() + ": " + one.problem()).toList());
+            if (volume.state().equals("waiting")) {
+                warn(List.of(VolumeText.mayStillServe(volume)));
+            }
             if (!yes) {
                 console().note("After a failover:\n" + losses(held));
                 confirm("Go on without " + node + "?");

@@ -42,6 +42,9 @@ public final class VolumeText {
                 .row("Stored", ByteCount.of(volume.storedBytes()))
                 .row("Newest", volume.newest() == null ? "no snapshot" : aged(volume.newest()))
                 .row("Last pause", volume.pauseMillis() + " ms");
+        if (volume.protection() != null) {
+            facts.row("Durable", volume.protection().durable() ? "yes" : "no").row("Failover", failover(volume.protection()));
+        }
         if (volume.unsavedSinceMillis() != null) {
             facts.row("Overdue", "changes have waited for a snapshot since " + ServiceCall.time(volume.unsavedSinceMillis()));
         }
@@ -60,6 +63,23 @@ public final class VolumeText {
         detail.snapshots().forEach(one -> snapshots.row(one.number(), ServiceCall.time(one.atMillis()), Age.of(one.ageMillis()),
                 one.cause(), Objects.toString(one.version(), "-"), one.entries(), ByteCount.of(one.lengthBytes()), one.note()));
         return facts + (detail.snapshots().isEmpty() ? "" : "\n\n" + snapshots);
+    }
+
+    private static String failover(VolumeApi.Protection protection) {
+        return switch (protection.failover()) {
+            case "ready" -> "automatic, to the warm copy on " + protection.standby();
+            case "unready" -> protection.standby() == null ? "manual, until another compute node can take it"
+                    : "manual, until " + protection.standby() + " has a copy and the cloud has three storage nodes";
+            default -> protection.failover();
+        };
+    }
+
+    /** What a person must know before a failover from a node that is away. */
+    static String mayStillServe(VolumeApi.Summary volume) {
+        boolean leased = volume.protection() != null && volume.protection().failover().equals("ready");
+        return "if " + volume.node() + " is only cut off or hangs, its instance may still serve "
+                + (leased ? "for up to 10 seconds" : "beside the new one, and accept writes that the volume will lack")
+                + "; switch that machine off first if you can";
     }
 
     /** A role with its mount of a shared volume. */

@@ -78,6 +78,6 @@ class UnusedVolumesTest {
     private static Summary volume(String state, String node, long newestMillis, Long unsavedSinceMillis, String problem) {
         return new Summary("wiki", "web", 0, "data", "id", "default", "data", state, node, null, 0, 1, 0,
                 new Snapshot(1, newestMillis, 0, "stop", 0, 0, 1, null, ""), 0, unsavedSinceMillis, null, problem, false, null,
-                null);
+                null, null);
     }
 }

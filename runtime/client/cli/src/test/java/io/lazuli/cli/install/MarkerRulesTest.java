@@ -91,6 +91,6 @@ class MarkerRulesTest {
 
     private static VolumeApi.Summary listed(String id, String problem) {
         return new VolumeApi.Summary("wiki", "web", 0, "data", id, "default", "data", "in-use", "node-1", null, 0, 0, 0, null, 0,
-                null, null, problem, false, null, null);
+                null, null, problem, false, null, null, null);
     }
 }

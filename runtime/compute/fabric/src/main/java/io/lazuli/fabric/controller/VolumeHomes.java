@@ -1,5 +1,6 @@
 package io.lazuli.fabric.controller;
 
+import io.lazuli.fabric.volume.Protection;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeHome;
 import io.lazuli.kernel.NodeId;
@@ -57,7 +58,13 @@ final class VolumeHomes {
         }
 
         String textOfAway() {
-            return "its volume is on " + home().node() + ", which is away; start that node, or " + textOfFailover();
+            Protection protection = record.protection();
+            String away = "its volume is on " + home().node() + ", which is away; ";
+            if (!protection.isReady() || !record.history().damage().isEmpty()) {
+                return away + "start that node, or " + textOfFailover();
+            }
+            return away + "it goes on at " + protection.standby() + (protection.durable() && !protection.announced()
+                    ? VolumePlan.FAILS_OVER_SOON : " by itself, unless that node returns within minutes");
         }
 
         String textOfFailover() {

@@ -2,6 +2,7 @@ package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.VolumeLayout;
 import io.lazuli.fabric.controller.VolumeHomes.Entry;
+import io.lazuli.fabric.volume.Protection;
 import io.lazuli.fabric.volume.Regrouping;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeHome;
@@ -30,18 +31,29 @@ record VolumePlan(Map<InstanceKey, NodeId> pinned, Map<InstanceKey, String> wait
     static final VolumePlan EMPTY = new VolumePlan(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), List.of(), List.of());
     /** Is followed by the name of a node. */
     static final String AWAITS_STOP = "waiting until it has stopped on ";
+    /** Ends the reason of an instance whose durable volumes are about to fail over. */
+    static final String FAILS_OVER_SOON = " within seconds, unless that node returns";
 
-    /** Whether the instance waits only for a step of its update, which needs no person. */
+    /** Whether the instance waits only for a step of its update or for its failover, which need no person. */
     boolean waitsBriefly(InstanceKey instance) {
         String reason = waiting.getOrDefault(instance, "");
-        return reason.equals(Regrouping.PENDING) || reason.startsWith(AWAITS_STOP);
+        return reason.equals(Regrouping.PENDING) || reason.startsWith(AWAITS_STOP) || reason.endsWith(FAILS_OVER_SOON);
     }
 
-    /** @param target as for {@link VolumeHome#movingTo}; absent if the volume shall stay */
-    record Change(Entry seen, Optional<String> target) {
+    /**
+     * @param target as for {@link VolumeHome#movingTo}; absent if the volume shall stay
+     * @param protection has the keys and the standby that it shall have
+     */
+    record Change(Entry seen, Optional<String> target, Protection protection) {
 
-        VolumeHome applyTo(VolumeHome home) {
-            return target.map(home::movingTo).orElseGet(home::staying);
+        Change(Entry seen, Optional<String> target) {
+            this(seen, target, seen.record().protection());
+        }
+
+        Volume applyTo(Volume volume) {
+            VolumeHome home = volume.home();
+            return volume.withHome(target.map(home::movingTo).orElseGet(home::staying)).withProtection(
+                    now -> now.withKeys(protection.durable(), protection.automatic()).withStandby(protection.standby()));
         }
 
         /** It leaves out each volume that was claimed or released since it was seen. */
@@ -49,7 +61,7 @@ record VolumePlan(Map<InstanceKey, NodeId> pinned, Map<InstanceKey, String> wait
             return volumes.stream().map(volume -> changes.stream()
                     .filter(change -> change.seen.id().equals(volume.id()) && !volume.isDeleted()
                             && change.seen.home().token().equals(volume.home().token()))
-                    .findAny().map(change -> volume.withHome(change.applyTo(volume.home()))).orElse(volume)).toList();
+                    .findAny().map(change -> change.applyTo(volume)).orElse(volume)).toList();
         }
     }
 

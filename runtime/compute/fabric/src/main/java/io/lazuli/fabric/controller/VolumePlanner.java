@@ -7,12 +7,15 @@ import io.lazuli.fabric.controller.CapacityLedger.Need;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.controller.VolumeHomes.Entry;
 import io.lazuli.fabric.deployment.VolumeDeclarations;
+import io.lazuli.fabric.volume.Protection;
 import io.lazuli.fabric.volume.Regrouping;
+import io.lazuli.fabric.volume.Volume;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.role.RoleOptions;
 import io.lazuli.spec.role.VolumeMount;
+import io.lazuli.spec.role.VolumeOptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -26,6 +29,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -53,6 +57,8 @@ final class VolumePlanner {
     private final Map<InstanceKey, NodeId> current;
     /** Where the volumes of each unit shall be. */
     private final Map<InstanceKey, NodeId> destinations = new HashMap<>();
+    /** Of the deployments that have records. */
+    private final Map<String, VolumeLayout> layouts = new HashMap<>();
     /** The deployments in which a volume is about to change hands. */
     private final Set<String> regrouping = new HashSet<>();
     private final VolumePlan plan = new VolumePlan(new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>(),
@@ -95,12 +101,60 @@ final class VolumePlanner {
                 .forEach(this::chooseTarget);
         Map<String, Unit> byVolume = new HashMap<>();
         units.forEach(unit -> unit.volumes().forEach(entry -> byVolume.put(entry.id(), unit)));
+        Map<InstanceKey, String> standbys = new HashMap<>();
         // A regrouping releases volumes by itself.
         homes.all().filter(entry -> !regrouping.contains(entry.instance().deployment()))
-                .map(entry -> new VolumePlan.Change(entry, targetOf(entry, byVolume.get(entry.id()))))
-                .filter(change -> !change.applyTo(change.seen().home()).equals(change.seen().home()))
+                .map(entry -> new VolumePlan.Change(entry, targetOf(entry, byVolume.get(entry.id())),
+                        protectionOf(entry, byVolume.get(entry.id()), standbys)))
+                .filter(change -> !change.applyTo(change.seen().record()).equals(change.seen().record()))
                 .forEach(plan.changes()::add);
         return plan;
+    }
+
+    /**
+     * It follows the roles and not the instances, so a volume that is idle now is protected too.
+     *
+     * @param unit null if no instance needs the volume
+     * @param standbys those that were chosen so far, by their units
+     */
+    private Protection protectionOf(Entry entry, Unit unit, Map<InstanceKey, String> standbys) {
+        Volume volume = entry.record();
+        VolumeLayout layout = layouts.get(entry.instance().deployment());
+        List<VolumeOptions> users = layout.roles().stream()
+                .filter(role -> volume.unit().isGroup() ? role.inGroup() : role.name().equals(volume.instance().role()))
+                .filter(any -> volume.isDeclaredIn(layout) && volume.mayBelongTo(layout.project(), layout.createdAtMillis()))
+                .map(role -> role.options().volumes()).toList();
+        Protection wanted = volume.protection().withKeys(
+                users.stream().anyMatch(VolumeOptions::isDurable), users.stream().anyMatch(VolumeOptions::automaticFailover));
+        if (!wanted.automatic() || !entry.isHeld()) {
+            return wanted;
+        }
+        if (unit == null) {
+            return fleet.drained().stream().anyMatch(node -> node.value().equals(wanted.standby())) ? wanted.withStandby("")
+                    : wanted;
+        }
+        return wanted.withStandby(standbys.computeIfAbsent(unit.key(), key -> standbyOf(unit)));
+    }
+
+    /**
+     * A standby stays through its own restarts, because another would have to copy everything. One without room stays unless
+     * another has room or the holder is away. The result is empty if there is none.
+     */
+    private String standbyOf(Unit unit) {
+        Predicate<NodeId> isFree = node -> !fleet.drained().contains(node)
+                && unit.held().stream().noneMatch(entry -> entry.holder().equals(node));
+        Predicate<NodeId> takesUnit =
+                node -> isAvailable(node) && shortage(unit, unit.members(), node).isEmpty() && !lacksIdsThatOthersHave(unit, node);
+        boolean isUrgent = awayVolume(unit).isPresent();
+        Optional<NodeId> present = unit.held().stream().map(entry -> entry.record().protection().standby())
+                .filter(name -> !name.isEmpty()).map(NodeId::new).filter(isFree).findFirst();
+        Optional<ComputeNode> holder = mainHolder(unit).map(nodes::get);
+        return present.filter(node -> takesUnit.test(node) || (!isUrgent && !isAvailable(node)))
+                .or(() -> nodes.keySet().stream().filter(isFree.and(takesUnit)).min(Comparator
+                        .comparing((NodeId node) -> holder.filter(own -> own.faultDomain().equals(nodes.get(node).faultDomain()))
+                                .isPresent())
+                        .thenComparingInt(this::takenPlaces)))
+                .or(() -> present.filter(node -> !isUrgent || !isAvailable(node))).map(NodeId::value).orElse("");
     }
 
     /** Notes the deployments whose records must follow their roles. Returns why volumes cannot be used yet, by their names. */
@@ -109,6 +163,7 @@ final class VolumePlanner {
         homes.all().map(Entry::record).collect(Collectors.groupingBy(volume -> volume.instance().deployment()))
                 .forEach((name, records) -> {
                     VolumeLayout layout = VolumeDeclarations.layout(fleet.deployment(name));
+                    layouts.put(name, layout);
                     Regrouping.Result next = Regrouping.of(layout, records);
                     Optional<String> away = records.stream().map(Entry::new)
                             .filter(entry -> entry.isHeld() && entry.isMoving() && !nodes.containsKey(entry.holder())).findFirst()

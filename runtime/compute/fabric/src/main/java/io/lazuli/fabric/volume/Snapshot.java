@@ -23,7 +23,9 @@ public record Snapshot(long number, long atMillis, Cause cause, SnapshotRoot roo
         /** The volume was given this content by a restore, a {@code put} or a backup. */
         RESTORED,
         /** What a node had after the volume went on without it. It is no part of the volume's own past. */
-        STRANDED
+        STRANDED,
+        /** The newest state of a durable volume. The next snapshot replaces it, or makes it {@link #PERIODIC}. */
+        HEAD
     }
 
     /** One without a number, which {@link Volume#append} gives it. */
@@ -33,6 +35,12 @@ public record Snapshot(long number, long atMillis, Cause cause, SnapshotRoot roo
 
     public Snapshot between(int before, int after) {
         return new Snapshot(number, atMillis, cause, root, before, after, requestId, note);
+    }
+
+    /** A head becomes an ordinary snapshot. */
+    Snapshot kept() {
+        return cause != Cause.HEAD ? this
+                : new Snapshot(number, atMillis, Cause.PERIODIC, root, version, nextVersion, requestId, note);
     }
 
     Snapshot numbered(long given) {

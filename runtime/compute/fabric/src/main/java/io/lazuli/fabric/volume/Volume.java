@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 
 /**
  * The stored record of one volume. The names of all components are stored.
@@ -17,7 +18,8 @@ import java.util.UUID;
  * @param sharing empty unless it belongs to a group, or has been shared
  */
 public record Volume(String id, InstanceKey instance, VolumeMount mount, long createdAtMillis, Owner owner, VolumeHome home,
-        VolumeHistory history, Usage usage, Optional<VolumeOrder> order, Retention retention, Optional<Sharing> sharing) {
+        VolumeHistory history, Usage usage, Optional<VolumeOrder> order, Retention retention, Optional<Sharing> sharing,
+        Protection protection) {
 
     private static final String REPLACED_PREFIX = "replaced-";
     private static final int REPLACED_ID_CHARS = 8;
@@ -25,12 +27,14 @@ public record Volume(String id, InstanceKey instance, VolumeMount mount, long cr
     public Volume {
         // Earlier releases store none.
         sharing = Objects.requireNonNullElse(sharing, Optional.empty());
+        protection = Objects.requireNonNullElse(protection, Protection.NONE);
     }
 
     /** One that belongs to no group, unless it is the group's own. */
     public Volume(String id, InstanceKey instance, VolumeMount mount, long createdAtMillis, Owner owner, VolumeHome home,
             VolumeHistory history, Usage usage, Optional<VolumeOrder> order, Retention retention) {
-        this(id, instance, mount.plain(), createdAtMillis, owner, home, history, usage, order, retention, Optional.empty());
+        this(id, instance, mount.plain(), createdAtMillis, owner, home, history, usage, order, retention, Optional.empty(),
+                Protection.NONE);
     }
 
     /**
@@ -142,6 +146,12 @@ public record Volume(String id, InstanceKey instance, VolumeMount mount, long cr
         return history.snapshots().reversed().stream().filter(one -> one.cause() != Snapshot.Cause.STRANDED).findFirst();
     }
 
+    /** The newest snapshot that the next one does not replace, so that its packs stay for a slow reader. */
+    public Optional<Snapshot> newestKept() {
+        return history.snapshots().reversed().stream()
+                .filter(one -> one.cause() != Snapshot.Cause.STRANDED && one.cause() != Snapshot.Cause.HEAD).findFirst();
+    }
+
     /** The state in which that version of the deployment left the volume. */
     public Optional<Snapshot> leftBy(int version) {
         return history.snapshots().reversed().stream().filter(one -> one.cause() == Snapshot.Cause.UPDATE
@@ -173,40 +183,57 @@ public record Volume(String id, InstanceKey instance, VolumeMount mount, long cr
                 .withHome(home.released()).withUsage(new Usage(root.lengthBytes(), 0, 0, ""))).orElse(saved);
     }
 
+    /** Releases it without a last snapshot. It goes to its warm copy, if it has one. */
+    public Volume failedOver() {
+        return withHome(protection.warm() ? home.abandonedFor(protection.standby()) : home.abandoned())
+                .withOrder(Optional.empty())
+                .withUsage(new Usage(newest().map(last -> last.root().lengthBytes()).orElse(0L), 0, 0, ""));
+    }
+
+    public Volume withProtection(UnaryOperator<Protection> change) {
+        return new Volume(id, instance, mount, createdAtMillis, owner, home, history, usage, order, retention, sharing,
+                change.apply(protection));
+    }
+
     Volume withInstance(InstanceKey other) {
-        return new Volume(id, other, mount, createdAtMillis, owner, home, history, usage, order, retention, sharing);
+        return new Volume(id, other, mount, createdAtMillis, owner, home, history, usage, order, retention, sharing, protection);
     }
 
     public Volume withSharing(Sharing other) {
         return new Volume(id, instance, mount, createdAtMillis, owner, home, history, usage, order, retention,
-                Optional.of(other).filter(noted -> !noted.equals(Sharing.NONE)));
+                Optional.of(other).filter(noted -> !noted.equals(Sharing.NONE)), protection);
     }
 
     public Volume withMount(VolumeMount other) {
-        return new Volume(id, instance, other.plain(), createdAtMillis, owner, home, history, usage, order, retention, sharing);
+        return new Volume(id, instance, other.plain(), createdAtMillis, owner, home, history, usage, order, retention, sharing,
+                protection);
     }
 
     public Volume withOwner(Owner other) {
-        return new Volume(id, instance, mount, createdAtMillis, other, home, history, usage, order, retention, sharing);
+        return new Volume(id, instance, mount, createdAtMillis, other, home, history, usage, order, retention, sharing,
+                protection);
     }
 
     public Volume withHome(VolumeHome other) {
-        return new Volume(id, instance, mount, createdAtMillis, owner, other, history, usage, order, retention, sharing);
+        return new Volume(id, instance, mount, createdAtMillis, owner, other, history, usage, order, retention, sharing,
+                protection);
     }
 
     public Volume withHistory(VolumeHistory other) {
-        return new Volume(id, instance, mount, createdAtMillis, owner, home, other, usage, order, retention, sharing);
+        return new Volume(id, instance, mount, createdAtMillis, owner, home, other, usage, order, retention, sharing, protection);
     }
 
     public Volume withUsage(Usage other) {
-        return new Volume(id, instance, mount, createdAtMillis, owner, home, history, other, order, retention, sharing);
+        return new Volume(id, instance, mount, createdAtMillis, owner, home, history, other, order, retention, sharing,
+                protection);
     }
 
     public Volume withOrder(Optional<VolumeOrder> other) {
-        return new Volume(id, instance, mount, createdAtMillis, owner, home, history, usage, other, retention, sharing);
+        return new Volume(id, instance, mount, createdAtMillis, owner, home, history, usage, other, retention, sharing,
+                protection);
     }
 
     public Volume withRetention(Retention other) {
-        return new Volume(id, instance, mount, createdAtMillis, owner, home, history, usage, order, other, sharing);
+        return new Volume(id, instance, mount, createdAtMillis, owner, home, history, usage, order, other, sharing, protection);
     }
 }

@@ -33,6 +33,26 @@ public record VolumeHistory(
         return new VolumeHistory(all, lastNumber + 1, sequence, uploads, damage, storedBytes, unreadableNumber);
     }
 
+    /** Without a head, which stays as an ordinary snapshot. */
+    public VolumeHistory withHeadKept() {
+        return withSnapshots(snapshots.stream().map(Snapshot::kept).toList());
+    }
+
+    /**
+     * Makes room for the next head. The present one stays if it has lasted for the interval, or comes so long after the snapshot
+     * before it. So the list grows by at most two snapshots in each interval.
+     */
+    public VolumeHistory beforeHeadAt(long atMillis, long intervalMillis) {
+        List<Snapshot> own = snapshots.stream().filter(one -> one.cause() != Snapshot.Cause.STRANDED).toList();
+        if (own.size() < 2 || own.getLast().cause() != Snapshot.Cause.HEAD) {
+            return withHeadKept();
+        }
+        Snapshot head = own.getLast();
+        boolean stays = Math.abs(atMillis - head.atMillis()) >= intervalMillis
+                || Math.abs(head.atMillis() - own.get(own.size() - 2).atMillis()) >= intervalMillis;
+        return (stays ? this : withSnapshots(snapshots.stream().filter(one -> !one.equals(head)).toList())).withHeadKept();
+    }
+
     public VolumeHistory withUpload(String tag, long nowMillis) {
         Map<String, Long> all = new HashMap<>(uploads);
         all.put(tag, nowMillis);

@@ -51,6 +51,11 @@ public record VolumeHome(String node, String token, String lost, Move move, Stri
         return unheld(isHeld() ? ABANDONED_ON + node : token);
     }
 
+    /** As {@link #abandoned}, and that node shall claim it. */
+    public VolumeHome abandonedFor(String target) {
+        return new VolumeHome("", abandoned().token, "", Move.NONE, target, directories);
+    }
+
     /** Whether that node has yet to store its directory. The next claim ends this, because it replaces the token. */
     public boolean isAbandonedOn(String other) {
         return token.equals(ABANDONED_ON + other);

@@ -3,6 +3,7 @@ package io.lazuli.gateway.feed;
 import io.lazuli.gateway.Gateway;
 import io.lazuli.gateway.RequestPage;
 import io.lazuli.gateway.visits.VisitReport;
+import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.BroadcastPace;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
@@ -16,6 +17,7 @@ import io.lazuli.service.CloudNames;
 import io.lazuli.service.StoreVoters;
 import io.lazuli.spec.instance.InstanceState;
 import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.Barrier;
 import io.lazuli.spec.web.WebInstance;
 import io.lazuli.spec.web.WebPublisherProtocol;
 import io.lazuli.spec.web.WebPublisherProtocol.FetchCatalog;
@@ -29,10 +31,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -103,6 +107,8 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
     private boolean informed;
     private boolean boundOrBinding;
     private boolean reportsDemand;
+    /** By the names of their nodes. Event loops read it. */
+    private volatile Map<String, ActorRef<WebPublisherProtocol.Command>> gatePublishers = Map.of();
 
     /** @param bindPublicPorts is empty for a gateway without listeners, which serves only the sandboxes of its node */
     public static Behavior<Command> create(Gateway gateway, EdgeState state, NodeWarnings warnings,
@@ -132,6 +138,11 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
             self.tell(new Reported(report));
             return Behaviors.same();
         }), WebPublisherProtocol.FETCHING_GATEWAY_NAME);
+        ActorSystem<?> system = context.getSystem();
+        gateway.barriers().sendBy((barrier, timeout) -> Optional.ofNullable(gatePublishers.get(barrier.node()))
+                .map(publisher -> Asking.<WebPublisherProtocol.Command, Barrier.Outcome>ask(
+                        publisher, replyTo -> new WebPublisherProtocol.Confirm(barrier, replyTo), timeout, system))
+                .orElseGet(() -> CompletableFuture.completedFuture(Barrier.Outcome.REFUSED)));
         ActorRef<Receptionist.Command> receptionist = context.getSystem().receptionist();
         receptionist.tell(Receptionist.register(SERVICE_KEY, context.getSelf()));
         receptionist.tell(Receptionist.register(WebPublisherProtocol.GATEWAYS_KEY, subscriber));
@@ -191,6 +202,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
         protectCloudNames();
         gateway.setNodeHosts(computeHosts());
         gateway.retryPages();
+        gateway.barriers().retry();
         if (reportsDemand) {
             gateway.setMajority(majority.look(voters.get(), reachableNodes()));
         }
@@ -212,6 +224,9 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
     private void update() {
         List<WebInstance> instances = reports.instances();
         protectCloudNames();
+        // A node that has restarted may be listed twice. The wrong publisher confirms nothing.
+        gatePublishers = reports.all().stream().collect(Collectors.toMap(report -> report.node().value(), WebReport::publisher,
+                (one, other) -> reports.reachablePublishers().contains(one) ? one : other));
         gateway.update(reports.catalog().roles(), instances);
         state.heard(reports.catalog(), instances);
         // Not earlier: nodes of earlier versions do not know its messages, and a cloud without rules needs none.

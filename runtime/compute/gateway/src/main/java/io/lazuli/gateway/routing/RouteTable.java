@@ -150,6 +150,7 @@ public final class RouteTable {
             if (!listed.containsKey(id)) {
                 upstream.stand(Upstream.Availability.LOST, nowNanos);
                 if (upstream.requests() > 0) {
+                    upstream.noteSuccessorAmong(instances);
                     next.upstreams.put(id, upstream);
                 }
             }

@@ -2,7 +2,9 @@ package io.lazuli.gateway.routing;
 
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceState;
+import io.lazuli.spec.web.AnswerGate;
 import io.lazuli.spec.web.WebInstance;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +51,7 @@ public final class Upstream {
     private volatile long readyAtNanos;
     private volatile long lostAtNanos;
     private volatile long avoidedUntilNanos;
+    private volatile boolean superseded;
     private CompletableFuture<Void> idle;
 
     Upstream(WebInstance listed, boolean relayed, long nowNanos) {
@@ -110,7 +113,20 @@ public final class Upstream {
 
     void list(WebInstance instance, long nowNanos) {
         listed = instance;
+        superseded = false;
         stand(Availability.of(instance.state()), nowNanos);
+    }
+
+    /** Whether it is no longer listed, and another node has its volumes. */
+    public boolean isSuperseded() {
+        return superseded;
+    }
+
+    /** For an upstream that is no longer listed. */
+    void noteSuccessorAmong(List<WebInstance> instances) {
+        AnswerGate gate = listed.gate();
+        superseded = superseded || (gate != null && instances.stream().anyMatch(other -> other.key().equals(id.key())
+                && other.gate() != null && !other.gate().barrier().node().equals(gate.barrier().node())));
     }
 
     void stand(Availability next, long nowNanos) {

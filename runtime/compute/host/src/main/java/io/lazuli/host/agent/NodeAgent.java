@@ -130,6 +130,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     private record Reconcile() implements LocalCommand {}
 
+    private record VolumesChanged() implements LocalCommand {}
+
     private final TimerScheduler<Command> timers;
     private final HostSettings settings;
     private final NodeId node;
@@ -177,7 +179,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         this.node = node;
         this.faultDomain = faultDomain;
         this.host = network.host();
-        this.publisher = context.spawn(WebPublisher.create(node), "publisher");
+        this.publisher = context.spawn(WebPublisher.create(node, volumes), "publisher");
         context.watch(publisher);
         this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
         PackageCache packages = new PackageCache(dataDirectory.resolve("host/packages"), source, blocking);
@@ -206,7 +208,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         blocking.execute(programVolumes::cleanUp);
         this.slowStops = new SlowStops(dataDirectory, blocking);
         this.volumeHolds = new VolumeHolds(volumes);
-        volumes.onChange(() -> self.tell(new Reconcile()));
+        volumes.onChange(() -> self.tell(new VolumesChanged()));
         this.instanceSurroundings = new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), allocator,
                 storage, runs, new Grants(projectResources, sandboxes, files, tokens, blocking, networks, storage, containers),
                 new RoleHostNames(context.getSystem().settings().config()),
@@ -298,6 +300,10 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             case DiskHolds.Message message -> onDisk(message);
             case ReportSubscribers.ReportNow now -> onReportNow();
             case Reconcile again -> reconcile();
+            case VolumesChanged changed -> {
+                reconcile();
+                subscribers.reportSoon();
+            }
             default -> {
                 return Behaviors.unhandled();
             }
@@ -354,6 +360,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private void onHandOver(HandOver handOver) {
+        volumeHolds.announceStop(true);
         workload.leave(spec -> spec.overlaps() && instances.has(spec.copy()));
         timers.startSingleTimer(Timeout.CONTROLLER, CONTROLLER_TIMEOUT);
         answerWhenStopped(
@@ -363,6 +370,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private void onSuspend(NodeAgentProtocol.Suspend suspend) {
+        volumeHolds.announceStop(true);
         workload.suspend(true);
         timers.startSingleTimer(Timeout.SUSPENSION, suspend.duration());
         timers.startSingleTimer(Timeout.LAST_REQUESTS, LAST_REQUESTS_TIMEOUT);
@@ -402,7 +410,10 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 packageSweeper.sweep(
                         used -> programVolumes.withPackagesOfTakeovers(jobs.withPackagesOfRuns(used)), catalog.keptPackages());
             }
-            case SUSPENSION -> workload.suspend(false);
+            case SUSPENSION -> {
+                workload.suspend(false);
+                volumeHolds.announceStop(workload.isLeaving());
+            }
         }
         reconcile();
     }
@@ -450,8 +461,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private void publish() {
-        Stream<WebInstance> started =
-                instances.all().filter(instance -> instance.spec().listens()).map(instance -> instance.published(host));
+        Stream<WebInstance> started = instances.all().filter(instance -> instance.spec().listens())
+                .map(instance -> volumeHolds.published(instance, host));
         Stream<WebInstance> waiting = notStarted()
                 .filter(spec -> spec.listens() && spec.options().volumes().forbidsOverlap() && !diskHolds.isHeld(spec))
                 .map(spec -> volumeHolds.published(spec, host));
@@ -484,7 +495,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 .flatMap(spec -> diskHolds.isHeld(spec) ? Stream.of(diskHolds.status(spec)) : volumeHolds.status(spec).stream());
         return new NodeReport(
                 node, faultDomain, controllerEpoch, settings.maxInstances(),
-                Stream.concat(instances.all().map(Running::shown), held).toList(),
+                Stream.concat(instances.all().map(volumeHolds::shown).map(Running::shown), held).toList(),
                 catalog.drainedNodes().contains(node), workload.isLeaving(), sandboxProblem, nodeResources.capacity(),
                 catalog.id(), networkProblem, containers.support());
     }

@@ -52,7 +52,26 @@ final class VolumeHolds {
 
     boolean allows(InstanceSpec spec, boolean started) {
         Hold hold = holds.get(spec.copy());
-        return hold == null || (started && hold.obstacle().kind() == Obstacle.Kind.WAIT);
+        return hold == null || (started && hold.obstacle().kind().compareTo(Obstacle.Kind.FROZEN) <= 0);
+    }
+
+    /** A frozen copy answers nothing, and its health checks do not count. */
+    Running shown(Running running) {
+        Hold hold = holds.get(running.spec().copy());
+        InstanceStatus own = running.status();
+        return hold == null || hold.obstacle().kind() != Obstacle.Kind.FROZEN || own.state() != InstanceState.READY ? running
+                : new Running(running.spec(), running.instance(), new InstanceStatus(own.key(), own.generation(),
+                        InstanceState.UNHEALTHY, own.restartCount(), hold.sinceMillis(), hold.obstacle().reason(), own.pid(),
+                        own.port(), own.failures()), running.stopping());
+    }
+
+    WebInstance published(Running running, String host) {
+        WebInstance instance = shown(running).published(host);
+        return volumes.gateOf(running.spec()).map(instance::withGate).orElse(instance);
+    }
+
+    void announceStop(boolean planned) {
+        volumes.announceStop(planned);
     }
 
     /** Of a copy that does not run. It is empty without an obstacle. */

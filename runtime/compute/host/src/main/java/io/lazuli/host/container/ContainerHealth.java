@@ -25,7 +25,7 @@ public final class ContainerHealth implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile CheckHistory history = CheckHistory.EMPTY;
 
-    /** @param pausedNanos the sum of the run's pauses. A check that fails during one does not count */
+    /** @param pausedNanos the sum of the run's pauses. A failed check that was mostly paused does not count */
     public ContainerHealth(Container container, ImageConfig.HealthCheck check, Mask mask, LongSupplier pausedNanos) {
         this.container = container;
         this.check = check;
@@ -48,7 +48,7 @@ public final class ContainerHealth implements AutoCloseable {
             do {
                 PauseCredit pauses = new PauseCredit(pausedNanos);
                 String failure = checkOnce();
-                if (failure.isEmpty() || !pauses.isLeft()) {
+                if (failure.isEmpty() || !pauses.excusesFailure()) {
                     history = history.after(failure, check.retries());
                 }
             } while (!closed.await(history.waitMillis(check.intervalMillis()), TimeUnit.MILLISECONDS));

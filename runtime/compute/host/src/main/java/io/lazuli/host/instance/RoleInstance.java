@@ -288,7 +288,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                 }
                 yield List.of();
             }
-            case Checked checked when !checked.result().problem().isEmpty() && checked.pauses().isLeft() ->
+            case Checked checked when !checked.result().problem().isEmpty() && checked.pauses().excusesFailure() ->
                     judge(checked.run(), RunHealth::checkPaused, nowMillis);
             case Checked checked ->
                     judge(checked.run(), run -> logged(checked.result(), run.checked(checked.result())), nowMillis);

@@ -4,17 +4,20 @@ import io.lazuli.kernel.Clock;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
  * A shell that stops and resumes the processes of a run with volumes. It resumes them by itself if the node hangs, and kills all
- * that have the run's mark when the node dies. For one thread at a time; blocks.
+ * that have the run's mark when the node dies. It also freezes them while the run's lease has ended, whatever the node does.
+ * For one thread at a time; blocks.
  */
 final class PauseWatcher implements AutoCloseable {
 
@@ -25,22 +28,48 @@ final class PauseWatcher implements AutoCloseable {
     private static final int MAX_KILLS = 10;
     private static final long ANSWER_TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long POLL_NANOS = 100_000;
-    /** Children resume before their parents, so no shell sees a stopped job. */
+    private static final long NANOS_PER_CENTISECOND = 10_000_000;
+    /**
+     * Children resume before their parents, so no shell sees a stopped job. The deadline is in centiseconds of {@code
+     * /proc/uptime}, which goes on while the machine sleeps. It is checked twice a second, and before anything resumes.
+     */
     private static final String SCRIPT = """
             trap '' HUP INT TERM PIPE
             mark=$1 freezer=$2 tick=$3 max_ticks=$4 kills=$5
             exec 3<&0 2>/dev/null
+            expired() {
+                [ "$deadline" ] && read -r now idle </proc/uptime && [ "${now%.*}${now#*.}" -ge "$deadline" ]
+            }
+            enforce() {
+                if expired; then
+                    frozen=yes
+                    if [ "$freezer" ]; then echo 1 >"$freezer"; return; fi
+                    for file in $(cd /proc; grep -l "$mark" [0-9]*/limits); do
+                        kill -STOP ${file%/*}
+                        case " $stopped " in *" ${file%/*} "*) ;; *) stopped="${file%/*} $stopped";; esac
+                    done
+                elif [ "$frozen" ] && [ ! "$ticks" ]; then
+                    if [ "$freezer" ]; then echo 0 >"$freezer"; else kill -CONT $stopped; fi
+                    stopped= frozen=
+                fi
+            }
             resume() {
-                if [ "$freezer" ]; then echo 0 >"$freezer"; else kill -CONT $stopped; fi
-                stopped= ticks=
+                ticks= frozen=yes
+                enforce
             }
             while read -r order pids; do
                 case $order in
                     stop) kill -STOP $pids; stopped="$pids $stopped" ticks=${ticks:-0}; echo;;
                     freeze) echo 1 >"$freezer"; ticks=0; echo;;
                     resume) resume; echo;;
+                    lease) deadline=$pids; enforce; echo;;
+                    check) enforce;;
                     tick) timer=; [ "$ticks" ] && [ $((ticks += 1)) -ge $max_ticks ] && resume;;
                 esac
+                if [ "$deadline" ] && [ ! "$checker" ]; then
+                    checker=set
+                    while kill -0 $$; do sleep 0.5; echo check >/proc/self/fd/3; done >/dev/null &
+                fi
                 if [ "$ticks" ] && [ ! "$timer" ]; then
                     timer=set
                     { sleep $tick; echo tick >/proc/self/fd/3; } >/dev/null &
@@ -57,6 +86,8 @@ final class PauseWatcher implements AutoCloseable {
     private final ProcessBuilder builder;
     /** The orders of the current pause, for a shell that replaces a dead one. */
     private final List<String> orders = new ArrayList<>();
+    /** The last order about the lease; empty if there was none. */
+    private String lease = "";
     private volatile Process shell;
 
     /** @param maxPause it resumes no sooner */
@@ -85,6 +116,22 @@ final class PauseWatcher implements AutoCloseable {
         orders.clear();
     }
 
+    /** @param deadlineNanos as of {@link Clock#system}; empty if the run needs no lease */
+    void lease(OptionalLong deadlineNanos) throws IOException {
+        lease = deadlineNanos.isEmpty() ? "lease" : "lease " + uptimeCentisAt(deadlineNanos.getAsLong());
+        if (shell.isAlive()) {
+            send(lease);
+        } else {
+            keepAlive();
+        }
+    }
+
+    /** The uptime is read first, so a delay between the two readings only shortens the lease. */
+    private static long uptimeCentisAt(long nanos) throws IOException {
+        long centis = Long.parseLong(Files.readString(Path.of("/proc/uptime")).split(" ", 2)[0].replace(".", ""));
+        return centis + Math.floorDiv(nanos - Clock.system().nanos(), NANOS_PER_CENTISECOND);
+    }
+
     /** Any thread. */
     boolean isAlive() {
         return shell.isAlive();
@@ -94,6 +141,11 @@ final class PauseWatcher implements AutoCloseable {
     void keepAlive() throws IOException {
         if (!shell.isAlive()) {
             shell = builder.start();
+            if (!lease.isEmpty()) {
+                // The dead shell may have frozen the run. This one has to find those processes before it can thaw them.
+                send("lease 0");
+                send(lease);
+            }
             for (String order : orders) {
                 send(order);
             }

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -59,9 +60,12 @@ public final class RunVolumes {
         WorkDirectories.hold(code.place().workDirectory());
     }
 
-    /** For how long the run has waited for its volumes or was paused. Any thread; it does not block. */
+    /**
+     * For how long the run has waited for its volumes, was paused or was frozen. A frozen run gets no more time to stop, because
+     * it may never thaw. Any thread; it does not block.
+     */
     public long pausedNanos() {
-        return waited.nanos() + writer.map(RunWriter::pausedNanos).orElse(0L);
+        return waited.nanos() + writer.map(own -> own.pausedNanos() + (cancelled ? 0 : own.frozenNanos())).orElse(0L);
     }
 
     /** Ends the waits before the start. Any thread; it does not block. */
@@ -294,6 +298,11 @@ public final class RunVolumes {
             } catch (StartFailure e) {
                 throw new IOException(e.getMessage(), e);
             }
+        }
+
+        @Override
+        public void followLease(Supplier<OptionalLong> deadlineNanos) throws IOException {
+            writer.orElseThrow().followLease(deadlineNanos);
         }
 
         @Override

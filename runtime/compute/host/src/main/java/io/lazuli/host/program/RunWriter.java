@@ -14,10 +14,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +50,19 @@ final class RunWriter implements VolumeWriter {
     private int pauses;
     private long pausedAtNanos;
     private Set<Long> stopped = Set.of();
+    private volatile Lease lease = new Lease(OptionalLong.empty(), 0, 0);
+
+    /** @param frozenNanos the sum of the times without a lease before {@code sinceNanos} */
+    private record Lease(OptionalLong deadlineNanos, long sinceNanos, long frozenNanos) {
+
+        boolean hasEnded(long nowNanos) {
+            return deadlineNanos.isPresent() && nowNanos - deadlineNanos.getAsLong() >= 0;
+        }
+
+        long frozenNanos(long nowNanos) {
+            return frozenNanos + (hasEnded(nowNanos) ? Math.min(nowNanos - deadlineNanos.getAsLong(), nowNanos - sinceNanos) : 0);
+        }
+    }
 
     RunWriter(ProcessMark mark, Duration maxPause) {
         this.mark = mark;
@@ -58,7 +73,7 @@ final class RunWriter implements VolumeWriter {
     }
 
     /**
-     * To be called while the run's shell waits for its script. It returns when no pause is under way.
+     * To be called while the run's shell waits for its script. It returns when no pause is under way, and the lease is valid.
      *
      * @param freezeFile {@code cgroup.freeze} of a group that has all its processes
      * @return the first line of the script
@@ -67,12 +82,32 @@ final class RunWriter implements VolumeWriter {
         String firstLine = join(rootPid, cancelled);
         freezer = freezeFile;
         watcher = new PauseWatcher(mark, freezer, maxPause);
+        if (lease.deadlineNanos().isPresent()) {
+            watcher.lease(lease.deadlineNanos());
+        }
         return firstLine;
+    }
+
+    /** It asks for the deadline under its lock, so that an older one never replaces a newer one. */
+    synchronized void followLease(Supplier<OptionalLong> deadlineNanos) throws IOException {
+        OptionalLong next = deadlineNanos.get();
+        if (!next.equals(lease.deadlineNanos())) {
+            long nowNanos = Clock.system().nanos();
+            lease = new Lease(next, nowNanos, lease.frozenNanos(nowNanos));
+            if (watcher != null) {
+                watcher.lease(next);
+            }
+        }
+    }
+
+    /** For how long the run has been without its lease. It does not block. */
+    long frozenNanos() {
+        return lease.frozenNanos(Clock.system().nanos());
     }
 
     /** As {@link #enter}, for the shell of a session. */
     synchronized String join(long rootPid, BooleanSupplier cancelled) throws IOException {
-        while (pauses > 0) {
+        while (pauses > 0 || lease.hasEnded(Clock.system().nanos())) {
             if (cancelled.getAsBoolean() || Thread.currentThread().isInterrupted()) {
                 throw new InterruptedIOException("the start was cancelled");
             }

@@ -5,6 +5,7 @@ import static io.lazuli.spec.web.WebPublisherProtocol.GATEWAYS_KEY;
 import static io.lazuli.spec.web.WebPublisherProtocol.SERVICE_KEY;
 
 import io.lazuli.host.instance.RoleInstance;
+import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.web.WebCatalog;
@@ -63,15 +64,17 @@ public final class WebPublisher extends AbstractBehavior<Command> {
     private final Set<ActorRef<WebReport>> gateways = new HashSet<>();
     /** By port: two copies of an instance may stop at the same time. */
     private final Map<Integer, Draining> drains = new HashMap<>();
+    private final InstanceVolumes volumes;
     private WebReport report;
 
-    public static Behavior<Command> create(NodeId node) {
-        return Behaviors.setup(context -> Behaviors.withTimers(timers -> new WebPublisher(context, timers, node)));
+    public static Behavior<Command> create(NodeId node, InstanceVolumes volumes) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> new WebPublisher(context, timers, node, volumes)));
     }
 
-    private WebPublisher(ActorContext<Command> context, TimerScheduler<Command> timers, NodeId node) {
+    private WebPublisher(ActorContext<Command> context, TimerScheduler<Command> timers, NodeId node, InstanceVolumes volumes) {
         super(context);
         this.timers = timers;
+        this.volumes = volumes;
         this.report = new WebReport(context.getSelf(), node, 1, WebCatalog.UNKNOWN, List.of());
         context.getSystem().receptionist().tell(Receptionist.register(SERVICE_KEY, context.getSelf()));
         context.getSystem().receptionist().tell(Receptionist.subscribe(GATEWAYS_KEY, context.messageAdapter(
@@ -101,6 +104,7 @@ public final class WebPublisher extends AbstractBehavior<Command> {
                     draining.awaited().remove(release.gateway());
                 }
             }
+            case WebPublisherProtocol.Confirm confirm -> volumes.confirm(confirm.barrier()).thenAccept(confirm.replyTo()::tell);
             case LocalCommand local -> onOwn((Own) local);
         }
         stopIf(draining -> draining.awaited().isEmpty());

@@ -4,11 +4,15 @@ import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.role.ImageOptions;
 import io.lazuli.spec.role.VolumeMount;
+import io.lazuli.spec.web.AnswerGate;
+import io.lazuli.spec.web.Barrier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -25,6 +29,8 @@ public interface InstanceVolumes {
         public enum Kind {
             /** It must not start yet. If it runs, it goes on. */
             WAIT,
+            /** Its lease has ended. It must not start, and if it runs, it is frozen until the lease is renewed. */
+            FROZEN,
             /** It must stop, and starts again by itself. */
             STOP,
             /** It must stop, and a person has to act. */
@@ -53,6 +59,14 @@ public interface InstanceVolumes {
                 seed(mount, directory);
             }
         }
+
+        /**
+         * Freezes the run whenever this deadline has passed, also while the node hangs. It is called before the run starts and
+         * after each change, and blocks.
+         *
+         * @param deadlineNanos gives the present one as of {@link Clock#system}; empty if the run needs no lease
+         */
+        default void followLease(Supplier<OptionalLong> deadlineNanos) throws IOException {}
 
         boolean isCancelled();
 
@@ -83,6 +97,19 @@ public interface InstanceVolumes {
 
     /** Completes when the snapshots after the stops so far are stored or have failed. */
     CompletionStage<Void> flush();
+
+    /** For an instance that has been started. It is empty unless its role is durable or fails over by itself. */
+    default Optional<AnswerGate> gateOf(InstanceSpec spec) {
+        return Optional.empty();
+    }
+
+    /** Takes a snapshot if the barrier needs one. */
+    default CompletionStage<Barrier.Outcome> confirm(Barrier barrier) {
+        return CompletableFuture.completedStage(Barrier.Outcome.REFUSED);
+    }
+
+    /** Says whether the node stops by plan. Its volumes then wait longer for it before they fail over. */
+    default void announceStop(boolean planned) {}
 
     /** Where the files of each volume are, with its instance or group, from the node's start on. They need not exist. */
     Map<Path, InstanceKey> directories();

@@ -3,6 +3,7 @@ package io.lazuli.host.publish;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.host.instance.RoleInstance;
+import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceState;
@@ -30,7 +31,8 @@ class WebPublisherTest {
     private static final WebCatalog CATALOG = new WebCatalog(1, 1, List.of(), Set.of());
 
     private final ActorTestKit kit = ActorTestKit.create();
-    private final ActorRef<WebPublisherProtocol.Command> publisher = kit.spawn(WebPublisher.create(new NodeId("node-1")));
+    private final ActorRef<WebPublisherProtocol.Command> publisher =
+            kit.spawn(WebPublisher.create(new NodeId("node-1"), InstanceVolumes.NONE));
     private final TestProbe<WebReport> first = kit.createTestProbe();
     private final TestProbe<WebReport> second = kit.createTestProbe();
     private final TestProbe<RoleInstance.Command> instance = kit.createTestProbe();

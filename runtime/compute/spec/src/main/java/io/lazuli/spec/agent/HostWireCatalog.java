@@ -10,6 +10,7 @@ import io.lazuli.spec.instance.InstanceStatus;
 import io.lazuli.spec.instance.Tenancy;
 import io.lazuli.spec.instance.VolumeVersion;
 import io.lazuli.spec.role.DatabaseRef;
+import io.lazuli.spec.role.Durability;
 import io.lazuli.spec.role.EntityOptions;
 import io.lazuli.spec.role.GatewayPolicy;
 import io.lazuli.spec.role.HttpProtocol;
@@ -34,6 +35,8 @@ import io.lazuli.spec.role.Sizing;
 import io.lazuli.spec.role.VolumeMount;
 import io.lazuli.spec.role.VolumeOptions;
 import io.lazuli.spec.role.WebOptions;
+import io.lazuli.spec.web.AnswerGate;
+import io.lazuli.spec.web.Barrier;
 import io.lazuli.spec.web.CallableRole;
 import io.lazuli.spec.web.CatalogId;
 import io.lazuli.spec.web.Exposure;
@@ -91,6 +94,11 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(2702, RequestLimits.class)
                 .message(2703, TrafficState.class)
                 .message(2710, PageFile.class)
+                .message(2720, Durability.class)
+                .message(2721, AnswerGate.class)
+                .message(2722, Barrier.class)
+                .message(2723, Barrier.Outcome.class)
+                .message(2724, WebPublisherProtocol.Confirm.class)
                 .message(2190, NetworkOptions.class)
                 .message(2191, PublicPort.class)
                 .message(2192, Exposure.class)

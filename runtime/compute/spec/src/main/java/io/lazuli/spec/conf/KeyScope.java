@@ -34,6 +34,8 @@ public record KeyScope(String roles, Predicate<RoleDraft> takes, String problem)
             "is only for kind = queue, or an actor or entity with a 'queue'");
     static final KeyScope BEHAVIORS = kinds("actors and entities", "is only for kind = actor and kind = entity", ACTOR, ENTITY);
     static final KeyScope ENTITIES = kinds("entities", "is only for kind = entity", ENTITY);
+    static final KeyScope WITH_VOLUMES = new KeyScope("with a volume", role -> role.options().volumes().hasMounts(),
+            "is only for a role with a volume; give it one, as with --volume data, or remove this key");
     static final KeyScope IMAGES = new KeyScope("images", role -> role.has("image"), "is only for a role with an 'image'");
     static final KeyScope NO_IMAGES =
             new KeyScope("not images", role -> !role.has("image"), "is not for a role with an 'image'; remove it");

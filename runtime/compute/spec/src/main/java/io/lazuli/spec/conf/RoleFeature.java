@@ -26,6 +26,7 @@ public record RoleFeature(int level, String atDeploy, String atUpload) {
     static final RoleFeature VOLUMES =
             several(FormatLevel.VOLUMES, "volumes and the key update").atUpload("the keys volumes, volumes-of and update");
     static final RoleFeature SHARED_VOLUMES = several(FormatLevel.SHARED_VOLUMES, "shared and read-only volumes");
+    static final RoleFeature DURABLE_VOLUMES = several(FormatLevel.DURABLE_VOLUMES, "the keys durable and failover");
     static final RoleFeature IMAGES = several(FormatLevel.IMAGES, "images and the keys depends-on and starts-after");
     static final RoleFeature GATEWAY = several(FormatLevel.GATEWAY, "the keys for the gateway, such as protocol and compression");
 

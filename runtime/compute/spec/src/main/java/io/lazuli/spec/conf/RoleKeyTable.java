@@ -57,6 +57,7 @@ import io.lazuli.packing.PageKeys;
 import io.lazuli.packing.image.ImageLock;
 import io.lazuli.role.delivery.QueueOptions;
 import io.lazuli.spec.role.DatabaseRef;
+import io.lazuli.spec.role.Durability;
 import io.lazuli.spec.role.EntityOptions;
 import io.lazuli.spec.role.HttpProtocol;
 import io.lazuli.spec.role.Isolation;
@@ -434,6 +435,15 @@ public final class RoleKeyTable {
             key("volumes.NAME.read-only", FLAG, "Whether this role may only read it.")
                     .since(RoleFeature.SHARED_VOLUMES).byDefault("`false`"),
 
+            key("durable", choice(List.of(Durability.values()), "off", "on", "all"),
+                    "Whether answers to writes, or all answers, wait until the role's volumes are stored.")
+                    .addedTo(VOLUMES, "durability", RoleFeature.DURABLE_VOLUMES).only(KeyScope.WITH_VOLUMES,
+                            KeyScope.WEB_ROLES.saying("is only for kind = web, because only the gateway can hold answers;"
+                                    + " other roles can have failover = auto")),
+            key("failover", choice(List.of(false, true), "manual", "auto"),
+                    "With `auto` an instance whose node is lost goes on elsewhere, from its newest snapshot.")
+                    .addedTo(VOLUMES, "automaticFailover", RoleFeature.DURABLE_VOLUMES).only(KeyScope.WITH_VOLUMES, NO_JOBS)
+                    .byDefault("`auto` for a durable role, and else `manual`", role -> role.options().volumes().isDurable()),
             // The other keys at the top.
             top("name", "1 to 63 of a-z, 0-9 and inner hyphens", "The name of the deployment, unless a command gives one."),
             top("roles", "up to 100 blocks by name", "The roles, whose names have the form of `name`.").byDefault("must be set"),

@@ -9,13 +9,26 @@ import java.util.List;
  * @param stopFirst whether the role has {@code update = stop-first}
  * @param ownerRole of a job or another run: the role whose volumes it uses. It is empty for instances
  * @param ownerIndex the instance of that role; a run may have another than its job
+ * @param automaticFailover whether its instances go on at another node without a person
  */
-public record VolumeOptions(List<VolumeMount> mounts, boolean stopFirst, String ownerRole, int ownerIndex) {
+public record VolumeOptions(List<VolumeMount> mounts, boolean stopFirst, String ownerRole, int ownerIndex,
+        Durability durability, boolean automaticFailover) {
 
     public static final VolumeOptions NONE = new VolumeOptions(List.of(), false, "", 0);
 
     public VolumeOptions {
         mounts = List.copyOf(mounts);
+        // Older nodes send none.
+        durability = durability == null ? Durability.OFF : durability;
+    }
+
+    /** Of a role that is not durable, and whose failover needs a person. */
+    public VolumeOptions(List<VolumeMount> mounts, boolean stopFirst, String ownerRole, int ownerIndex) {
+        this(mounts, stopFirst, ownerRole, ownerIndex, Durability.OFF, false);
+    }
+
+    public boolean isDurable() {
+        return durability != Durability.OFF;
     }
 
     public boolean hasMounts() {

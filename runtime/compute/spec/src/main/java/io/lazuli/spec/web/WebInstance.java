@@ -22,11 +22,12 @@ import io.lazuli.spec.role.SignInRule;
  * @param signIn of its version. It gets no request that has not passed this rule, whatever its {@link WebRoleInfo} says
  * @param exposure of its version. In a network of its own, {@code port} names the instance and is no port of the machine
  * @param stopTimeoutMillis for how long gRPC calls may go on when it is no longer Ready
+ * @param gate null unless its role is durable or fails over by itself
  */
 public record WebInstance(
         InstanceKey key, String host, int port, InstanceState state, String lastError, long roleGeneration,
         boolean cookieAffinity, boolean rawTarget, boolean handler, boolean site, SignInRule signIn, Exposure exposure,
-        RelayAccess relay, HttpProtocol protocol, long stopTimeoutMillis) {
+        RelayAccess relay, HttpProtocol protocol, long stopTimeoutMillis, AnswerGate gate) {
 
     public WebInstance {
         signIn = SignInRule.orOff(signIn);
@@ -40,7 +41,7 @@ public record WebInstance(
             InstanceKey key, String host, int port, InstanceState state, String lastError, long roleGeneration,
             boolean cookieAffinity, boolean rawTarget, boolean handler, boolean site, SignInRule signIn, Exposure exposure) {
         this(key, host, port, state, lastError, roleGeneration, cookieAffinity, rawTarget, handler, site, signIn, exposure,
-                RelayAccess.NONE, HttpProtocol.HTTP1, 0);
+                RelayAccess.NONE, HttpProtocol.HTTP1, 0, null);
     }
 
     /** On the shared network. */
@@ -61,7 +62,7 @@ public record WebInstance(
         this(spec.key(), host, port, state, lastError, spec.roleGeneration(), spec.options().web().cookieAffinity(),
                 spec.options().web().rawTarget(), spec.isolation() != Isolation.PROCESS, spec.options().web().servesSite(),
                 spec.signIn(), Exposure.of(spec.tenancy(), spec.kind(), spec.options()), RelayAccess.NONE,
-                spec.options().web().protocol(), DrainTimes.atGatewayMillis(spec));
+                spec.options().web().protocol(), DrainTimes.atGatewayMillis(spec), null);
     }
 
     public WebInstance(InstanceKey key, String host, int port, InstanceState state, String lastError, long roleGeneration) {
@@ -75,11 +76,16 @@ public record WebInstance(
     /** An instance on the shared network stays as it is, because gateways reach it directly. */
     public WebInstance behind(RelayAccess ofNode) {
         return !exposure.hasOwnNetwork() ? this : new WebInstance(key, host, port, state, lastError, roleGeneration,
-                cookieAffinity, rawTarget, handler, site, signIn, exposure, ofNode, protocol, stopTimeoutMillis);
+                cookieAffinity, rawTarget, handler, site, signIn, exposure, ofNode, protocol, stopTimeoutMillis, gate);
     }
 
     public WebInstance withProtocol(HttpProtocol other, long otherStopTimeoutMillis) {
         return new WebInstance(key, host, port, state, lastError, roleGeneration, cookieAffinity, rawTarget, handler, site,
-                signIn, exposure, relay, other, otherStopTimeoutMillis);
+                signIn, exposure, relay, other, otherStopTimeoutMillis, gate);
+    }
+
+    public WebInstance withGate(AnswerGate other) {
+        return new WebInstance(key, host, port, state, lastError, roleGeneration, cookieAffinity, rawTarget, handler, site,
+                signIn, exposure, relay, protocol, stopTimeoutMillis, other);
     }
 }

@@ -14,6 +14,7 @@ import org.apache.pekko.actor.typed.receptionist.ServiceKey;
  *         ◀─ WebReport, at each change ──            an instance that is to stop is STOPPING in it
  *         ── FetchCatalog ──────────────▶            if a report names a catalog that the gateway lacks
  *         ── Release, when it is idle ──▶            from all gateways: the instance stops
+ *         ── Confirm ───────────────────▶            before an answer of a durable role leaves
  * </pre>
  */
 public final class WebPublisherProtocol {
@@ -39,6 +40,9 @@ public final class WebPublisherProtocol {
 
     /** The gateway has no request under way on the instance, and begins none. */
     public record Release(ActorRef<WebReport> gateway, InstanceKey key, int port) implements Command, WireMessage {}
+
+    /** Is sent only for an instance with an {@link AnswerGate}. It can be repeated. */
+    public record Confirm(Barrier barrier, ActorRef<Barrier.Outcome> replyTo) implements Command, WireMessage {}
 
     /** The publisher's own messages, which never leave its node. */
     public non-sealed interface LocalCommand extends Command {}

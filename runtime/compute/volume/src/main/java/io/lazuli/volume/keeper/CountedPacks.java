@@ -15,6 +15,13 @@ record CountedPacks(PackStore packs, LongAdder storedBytes) implements PackStore
     }
 
     @Override
+    public String putShortLived(byte[] bytes, int lengthBytes) throws IOException {
+        String name = packs.putShortLived(bytes, lengthBytes);
+        storedBytes.add(lengthBytes);
+        return name;
+    }
+
+    @Override
     public byte[] read(String pack, long offset, int lengthBytes) throws IOException {
         return packs.read(pack, offset, lengthBytes);
     }

@@ -12,6 +12,8 @@ record DirectoryStatus(Kind kind, String reason) {
         OWN,
         /** The node holds the volume, but has no directory that it may use. */
         LOST,
+        /** The node holds the volume, but has crashed while the directory was not synced. The newest snapshot outranks it. */
+        UNSYNCED,
         /** The volume has gone on without it, and it may have writes that no snapshot has. */
         STRANDED,
         /** It is absent, or may be overwritten. */
@@ -44,7 +46,7 @@ record DirectoryStatus(Kind kind, String reason) {
         if (current.isEmpty()) {
             return "its directory lacks its token";
         }
-        if (current.get().sequence() < volume.history().sequence()) {
+        if (current.get().isBehind(volume)) {
             return "its directory is older than its newest snapshot";
         }
         boolean emptied = content == Content.EMPTY && current.get().state() == Marker.State.CLEAN

@@ -24,4 +24,4 @@ import java.util.function.Supplier;
  */
 record KeeperContext(String node, Path directory, VolumeCatalog catalog, VolumePacks packs, Predicate<InstanceSpec> isLiving,
         Function<String, VolumeLayout> layouts, Clock clock, Supplier<UUID> ids, Duration snapshotInterval,
-        ProjectPermits periodicSnapshots, FormatLevel level, DirectoryLocks locks) {}
+        ProjectPermits periodicSnapshots, FormatLevel level, DirectoryLocks locks, NodeLife life) {}

@@ -1,15 +1,21 @@
 package io.lazuli.volume.keeper;
 
 import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.web.Barrier;
 import io.lazuli.volume.keeper.SnapshotEndpoint.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -34,9 +40,15 @@ final class KeeperRunner {
     private static final long READ_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
+    /** So often a lease is renewed, and a durable volume gets a snapshot of writes that no answer has waited for. */
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
+    private static final int MAX_RENEWALS = 16;
+
     private sealed interface Command {}
 
-    private enum Event implements Command { WAKE, TICK, RETRY, WATCH_ENDED }
+    private enum Event implements Command { WAKE, TICK, RETRY, HEARTBEAT, RENEWAL_ENDED, WATCH_ENDED }
+
+    private record Confirm(Barrier barrier, CompletableFuture<Barrier.Outcome> outcome) implements Command {}
 
     private record Flush(CompletableFuture<Void> done) implements Command {}
 
@@ -56,9 +68,12 @@ final class KeeperRunner {
     private final AtomicInteger pendingRequests = new AtomicInteger();
     /** The actor sets it too, because it may start before the constructor has ended. */
     private volatile ActorRef<Command> self;
+    /** A pass takes them as late as it can, so that more answers share its snapshot. */
+    private final Queue<Confirm> barriers = new ConcurrentLinkedQueue<>();
     // Only the actor uses the other fields.
     private final List<CompletableFuture<Void>> flushes = new ArrayList<>();
     private final List<CompletableFuture<Reply>> backups = new ArrayList<>();
+    private int renewals;
     private boolean running;
     private boolean watching;
     private boolean due;
@@ -102,6 +117,15 @@ final class KeeperRunner {
         }
     }
 
+    /** Completes {@code outcome} after a snapshot or a check that has begun later. */
+    void confirm(Barrier barrier, CompletableFuture<Barrier.Outcome> outcome) {
+        if (pendingRequests.get() < MAX_PENDING_REQUESTS) {
+            ask(new Confirm(barrier, outcome), outcome);
+        } else {
+            outcome.complete(Barrier.Outcome.FAILED);
+        }
+    }
+
     private void ask(Command request, CompletableFuture<?> answer) {
         pendingRequests.incrementAndGet();
         var unused = answer.whenComplete((result, failure) -> pendingRequests.decrementAndGet());
@@ -115,6 +139,7 @@ final class KeeperRunner {
 
     private Behavior<Command> start(TimerScheduler<Command> timers) {
         timers.startTimerWithFixedDelay(Event.TICK, Collections.min(List.of(TICK_INTERVAL, context.snapshotInterval())));
+        timers.startTimerWithFixedDelay(Event.HEARTBEAT, HEARTBEAT_INTERVAL);
         if (due || !backups.isEmpty()) {
             timers.startSingleTimer(Event.RETRY, RETRY_DELAY);
         }
@@ -125,7 +150,7 @@ final class KeeperRunner {
                 return Behaviors.stopped();
             }
             onCommand(command, timers);
-            if (due && !running) {
+            if ((due || !barriers.isEmpty()) && !running && (command != Event.HEARTBEAT || users.isDurable())) {
                 startPass();
             }
             return Behaviors.same();
@@ -147,6 +172,9 @@ final class KeeperRunner {
                 }
             }
             case Event.RETRY -> due = true;
+            case Event.HEARTBEAT -> onHeartbeat();
+            case Event.RENEWAL_ENDED -> renewals--;
+            case Confirm confirm -> barriers.add(confirm);
             case Event.WATCH_ENDED -> watching = false;
             case Flush flush -> flushes.add(flush.done());
             case Backup backup -> backups.add(backup.reply());
@@ -169,34 +197,79 @@ final class KeeperRunner {
         due |= !flushes.isEmpty() || (!running && !backups.isEmpty());
     }
 
+    private void onHeartbeat() {
+        due |= users.isDurable();
+        if (users.lease.isRequired() && !users.isIdle()) {
+            if (users.checkLease()) {
+                keepers.reportObstacleChange();
+            }
+            if (renewals < MAX_RENEWALS) {
+                renewals++;
+                threads.execute(this::renewLease);
+            }
+        }
+    }
+
+    /** It blocks, and runs outside the actor. */
+    private void renewLease() {
+        try {
+            keeper.renewLease();
+        } finally {
+            self.tell(Event.RENEWAL_ENDED);
+        }
+    }
+
     private boolean isReadDue() {
         return context.clock().nanos() - nextReadNanos >= 0;
     }
 
     private void startPass() {
-        boolean read = isReadDue();
+        boolean whole = due;
+        boolean read = whole && isReadDue();
         nextReadNanos = read ? context.clock().nanos() + READ_INTERVAL_NANOS : nextReadNanos;
         List<CompletableFuture<Void>> servedFlushes = List.copyOf(flushes);
         List<CompletableFuture<Reply>> servedBackups = List.copyOf(backups);
-        threads.execute(() -> runPass(read, servedFlushes, servedBackups));
+        threads.execute(() -> runPass(whole, read, servedFlushes, servedBackups));
         running = true;
         due = false;
         flushes.clear();
     }
 
-    /** It blocks, and runs outside the actor. */
-    private void runPass(boolean read, List<CompletableFuture<Void>> servedFlushes, List<CompletableFuture<Reply>> replies) {
+    /**
+     * It blocks, and runs outside the actor.
+     *
+     * @param whole false if only barriers wait
+     */
+    private void runPass(
+            boolean whole, boolean read, List<CompletableFuture<Void>> servedFlushes, List<CompletableFuture<Reply>> replies) {
         try {
+            confirmBarriers();
             if (!replies.isEmpty()) {
                 keeper.storeChanges().ifPresent(stored -> replies.forEach(reply -> reply.complete(stored)));
             }
-            keeper.pass(read, !servedFlushes.isEmpty());
+            if (whole) {
+                keeper.pass(read, !servedFlushes.isEmpty());
+            }
             self.tell(new PassEnded(keeper.isUnconcerned(), keeper.hasFailures()));
         } catch (InterruptedException | RuntimeException | Error e) {
             replies.forEach(reply -> reply.complete(Reply.failed("its snapshot has failed on " + context.node())));
             self.tell(new PassFailed(e));
         } finally {
             servedFlushes.forEach(flush -> flush.complete(null));
+        }
+    }
+
+    private void confirmBarriers() throws InterruptedException {
+        if (barriers.isEmpty()) {
+            return;
+        }
+        TimeUnit.NANOSECONDS.sleep(keeper.waitForAnswersNanos());
+        List<Confirm> served = Stream.generate(barriers::poll).takeWhile(Objects::nonNull).toList();
+        try {
+            Function<Barrier, Barrier.Outcome> judge = keeper.confirm();
+            served.forEach(request -> request.outcome().complete(judge.apply(request.barrier())));
+        } finally {
+            served.forEach(request -> request.outcome().complete(Barrier.Outcome.FAILED));
         }
     }
 

@@ -44,6 +44,7 @@ final class LocalVolume {
 
     private final Path top;
     private final FormatLevel level;
+    private final String process;
     private final VolumeOwners owners;
     private final Object seeding = new Object();
     /** Null while it is closed. */
@@ -51,10 +52,12 @@ final class LocalVolume {
 
     /** For a caller that takes and restores no snapshots. */
     LocalVolume(Path top) {
-        this(top, new FormatLevel());
+        this(top, new FormatLevel(), "");
     }
 
-    LocalVolume(Path top, FormatLevel level) {
+    /** @param process see {@link NodeLife} */
+    LocalVolume(Path top, FormatLevel level, String process) {
+        this.process = process;
         this.top = top;
         this.level = level;
         this.owners = new VolumeOwners(idsFile());
@@ -112,9 +115,17 @@ final class LocalVolume {
     }
 
     synchronized DirectoryStatus statusFor(Volume volume, String node) throws IOException {
-        DirectoryStatus status = DirectoryStatus.of(volume, node, marker(), content());
+        Optional<Marker> marker = marker();
+        DirectoryStatus status = DirectoryStatus.of(volume, node, marker, content());
+        if (status.kind() == DirectoryStatus.Kind.OWN && volume.newest().isPresent() && isLeftUnsynced(marker)) {
+            return new DirectoryStatus(DirectoryStatus.Kind.UNSYNCED, "");
+        }
         return status.kind() != DirectoryStatus.Kind.OWN ? status
                 : owners.problem().map(reason -> new DirectoryStatus(DirectoryStatus.Kind.LOST, reason)).orElse(status);
+    }
+
+    private boolean isLeftUnsynced(Optional<Marker> marker) {
+        return marker.filter(found -> found.isUnsynced() && !found.unsyncedBy().equals(process)).isPresent();
     }
 
     private DirectoryStatus.Content content() throws IOException {
@@ -166,7 +177,7 @@ final class LocalVolume {
     }
 
     /** Runs the preparation, one at a time, and notes durably that writes may follow. */
-    void prepareForWrites(Volume volume, boolean isImage, Preparation preparation) throws IOException {
+    void prepareForWrites(Volume volume, boolean isImage, boolean isDurable, Preparation preparation) throws IOException {
         synchronized (seeding) {
             DirectoryStatus status = statusFor(volume, volume.home().node());
             if (status.kind() != DirectoryStatus.Kind.OWN) {
@@ -180,7 +191,7 @@ final class LocalVolume {
                 preparation.run(Files.createDirectory(data()), true);
                 TrackedDirectory.sync(top);
             }
-            changeMarker(Marker::dirty);
+            changeMarker(marker -> isDurable || marker.isUnsynced() ? marker.dirty().unsynced(process) : marker.dirty());
             preparation.run(data(), false);
         }
     }
@@ -190,6 +201,9 @@ final class LocalVolume {
         String project = volume.owner().project();
         if (tracked == null || !tracked.project().equals(project)) {
             close();
+            if (isLeftUnsynced(marker())) {
+                TrackedDirectory.distrustContents(top.resolve("state"));
+            }
             tracked = TrackedDirectory.open(data(), Files.createDirectories(top.resolve("state")), owners, project);
         }
         if (level.hasReached(FormatLevel.ATTRIBUTES)) {

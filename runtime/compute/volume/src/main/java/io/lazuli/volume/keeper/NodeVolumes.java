@@ -23,7 +23,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 
 /** The volumes of a compute node. It has no thread and no directory until an instance needs one. */
@@ -35,6 +37,8 @@ public final class NodeVolumes implements Service {
     /** Up to so many, a project that has none under way need not wait for those of others. */
     private static final int PERIODIC_SNAPSHOTS_CEILING = 16;
     private static final String WARNING = "unknown volumes";
+    /** A node that joins again in the same process has lost no write to its disks. */
+    private static final String PROCESS = UUID.randomUUID().toString();
 
     private long nextSurveyNanos;
 
@@ -62,12 +66,16 @@ public final class NodeVolumes implements Service {
                 name -> Blocking.await(node.require(FabricService.class).declaredVolumes(name)).layout(),
                 node.clock(), VolumeCounting::newId, snapshotInterval(node.config()),
                 new ProjectPermits(MAX_PERIODIC_SNAPSHOTS, PERIODIC_SNAPSHOTS_CEILING), node.formatLevel(),
-                new DirectoryLocks()), node.system()));
+                new DirectoryLocks(), new NodeLife(PROCESS, () -> outlivesOneNode(node), new AtomicBoolean())), node.system()));
         node.own(catalog.subscribe(keepers::wake)::run);
         node.provide(InstanceVolumes.class, keepers);
         node.spawn(SnapshotEndpoint.create(keepers::storeChanges), SnapshotEndpoint.NAME);
         nextSurveyNanos = node.clock().nanos();
         node.repeat(new Periodic.OnEveryNode("volume-survey", SURVEY_RETRY_INTERVAL, () -> survey(node, keepers)));
+    }
+
+    private static boolean outlivesOneNode(ServiceContext node) {
+        return node.storeVoters().filter(voters -> voters.nodes().size() > voters.majority()).isPresent();
     }
 
     private static VolumePacks countedPacks(ServiceContext node) {

@@ -7,15 +7,19 @@ final class SnapshotSchedule {
 
     /** Pauses take at most one part in so many of the time. */
     private static final int PAUSE_PARTS = 50;
+    /** The same while answers wait. */
+    private static final int PAUSE_PARTS_FOR_ANSWERS = 3;
 
     private final long intervalNanos;
     private long nextCheckNanos;
     private long earliestNanos;
+    private long earliestForAnswersNanos;
 
     SnapshotSchedule(Duration interval, long nowNanos) {
         this.intervalNanos = interval.toNanos();
         this.nextCheckNanos = nowNanos + intervalNanos;
         this.earliestNanos = nowNanos;
+        this.earliestForAnswersNanos = nowNanos;
     }
 
     /** Whether it is time to look for changes. */
@@ -27,6 +31,11 @@ final class SnapshotSchedule {
         return nowNanos - earliestNanos >= 0;
     }
 
+    /** How long a snapshot that answers wait for has to wait itself. */
+    long waitForAnswersNanos(long nowNanos) {
+        return Math.max(0, earliestForAnswersNanos - nowNanos);
+    }
+
     void checked(long nowNanos) {
         nextCheckNanos = nowNanos + intervalNanos;
     }
@@ -35,5 +44,6 @@ final class SnapshotSchedule {
     void attempted(long beganNanos, long pauseNanos) {
         nextCheckNanos = beganNanos + intervalNanos;
         earliestNanos = beganNanos + pauseNanos * PAUSE_PARTS;
+        earliestForAnswersNanos = beganNanos + pauseNanos * PAUSE_PARTS_FOR_ANSWERS;
     }
 }

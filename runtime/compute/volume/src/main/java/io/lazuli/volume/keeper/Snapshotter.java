@@ -64,7 +64,7 @@ final class Snapshotter {
         } else if (!failure.isEmpty() || users.stops() != savedStops || open.stream().noneMatch(users::isUsed)) {
             take(List.of(), UnaryOperator.identity());
         } else if (unsavedSinceMillis != 0 || open.stream().anyMatch(volume -> baseOf(volume).isEmpty())
-                || (schedule.isCheckDue(nowNanos) && haveChanged(open, nowNanos, false))) {
+                || ((schedule.isCheckDue(nowNanos) || users.isDurable()) && haveChanged(open, nowNanos, false))) {
             noteUnsaved();
             if (schedule.allowsPause(nowNanos)) {
                 takeInTurn(open.getFirst().owner().project());
@@ -79,15 +79,49 @@ final class Snapshotter {
      */
     boolean takeIfChanged() throws IOException, InterruptedException {
         List<Volume> open = open();
-        if (open.isEmpty() || (unsavedSinceMillis == 0 && failure.isEmpty() && users.stops() == savedStops
-                && open.stream().allMatch(volume -> baseOf(volume).isPresent())
-                && !haveChanged(open, context.clock().nanos(), true))) {
+        if (isSaved(open, true)) {
             return true;
         }
         noteUnsaved();
         // The cause of the last failure may be gone, so this attempt does not wait until another pause is allowed.
         failure = "";
         return takeInTurn(open.getFirst().owner().project());
+    }
+
+    /** Until {@link #takeForAnswers} may pause the programs again. */
+    long waitForAnswersNanos() {
+        return schedule.waitForAnswersNanos(context.clock().nanos());
+    }
+
+    /** As {@link #takeIfChanged}, but it trusts the kernel's events and waits for no turn. Returns whether it has committed. */
+    boolean takeForAnswers() throws IOException {
+        List<Volume> open = open();
+        // The programs run on, so a write can move to a file that the first look has passed. That raises another event.
+        if (isSaved(open, false) && !haveChanged(open, context.clock().nanos(), false)) {
+            return false;
+        }
+        failure = "";
+        take(List.of(), UnaryOperator.identity());
+        return true;
+    }
+
+    private boolean isSaved(List<Volume> open, boolean mustWalk) throws IOException {
+        return open.isEmpty() || (unsavedSinceMillis == 0 && failure.isEmpty() && users.stops() == savedStops
+                && open.stream().allMatch(volume -> baseOf(volume).isPresent())
+                && !haveChanged(open, context.clock().nanos(), mustWalk));
+    }
+
+    /** Lets the directories of durable programs that have ended outlast a crash, also if no snapshot can be stored. */
+    void syncIfUnused() throws IOException {
+        long starts = users.starts();
+        for (Volume volume : records.own().stream().anyMatch(users::isUsed) ? List.<Volume>of() : records.own()) {
+            LocalVolume local = records.local(volume);
+            if (local.marker().filter(Marker::isUnsynced).isPresent()) {
+                TrackedDirectory.sync(local.data());
+                // The commit of an attempt that has failed may still arrive.
+                local.changeMarker(marker -> users.starts() == starts ? marker.synced(volume.history().sequence() + 1) : marker);
+            }
+        }
     }
 
     /** The volumes that may differ from a sound snapshot. */
@@ -161,6 +195,7 @@ final class Snapshotter {
         Set<String> ids = subjects.stream().map(Volume::id).collect(Collectors.toSet());
         long starts = users.starts();
         long stops = users.stops();
+        boolean isHead = subjects.isEmpty() && stops == savedStops && users.isDurable();
         Map<String, Volume> before = new LinkedHashMap<>();
         Map<String, TrackedDirectory.Source> sources = new LinkedHashMap<>();
         for (Volume volume : records.own()) {
@@ -169,14 +204,15 @@ final class Snapshotter {
                     || volume.unit().isGroup()) {
                 before.put(volume.id(), volume);
                 if (state != Marker.State.UNSEEDED) {
-                    sources.put(volume.id(), sourceOf(volume, stops != savedStops));
+                    sources.put(volume.id(), sourceOf(volume, stops != savedStops, isHead));
                 }
             }
         }
-        List<Volume> unused = before.values().stream().filter(volume -> !users.isUsed(volume)).toList();
+        List<Volume> unused = before.values().stream().filter(volume -> !isHead && !users.isUsed(volume)).toList();
         noteUnsaved();
         unsettled = List.copyOf(before.values());
-        Capture taken = capture(sources, stops != savedStops || unused.size() == before.size() ? Cause.STOP : Cause.PERIODIC);
+        Capture taken = capture(sources,
+                isHead ? Cause.HEAD : stops != savedStops || unused.size() == before.size() ? Cause.STOP : Cause.PERIODIC);
         Map<String, Long> usedBytes = new HashMap<>();
         for (String id : sources.keySet()) {
             Volume volume = before.get(id);
@@ -184,8 +220,11 @@ final class Snapshotter {
         }
         // A restore finds the state of each volume of a group by its time. So one that has not changed gets a snapshot too.
         boolean ofAll = before.values().stream().anyMatch(volume -> volume.unit().isGroup() && taken.changes(volume));
+        for (Volume volume : before.values()) {
+            advanceMarker(volume, isHead);
+        }
         commit(before, volume -> {
-            Volume saved = taken.addedTo(volume, before.get(volume.id()), usedBytes, ofAll);
+            Volume saved = taken.addedTo(volume, before.get(volume.id()), usedBytes, ofAll, context.snapshotInterval());
             return ids.contains(volume.id()) ? withoutTwin(then.apply(saved), volume.history().lastNumber()) : saved;
         });
         unsettled = List.of();
@@ -205,13 +244,13 @@ final class Snapshotter {
                 || one.number() <= lastNumberBefore || (one.cause() != Cause.PERIODIC && one.cause() != Cause.STOP)).toList()));
     }
 
-    private TrackedDirectory.Source sourceOf(Volume volume, boolean afterStop) throws IOException {
+    private TrackedDirectory.Source sourceOf(Volume volume, boolean afterStop, boolean isHead) throws IOException {
         TrackedDirectory tracked = records.local(volume).tracked(volume);
         if (afterStop) {
             tracked.distrustEvents();
         }
         return new TrackedDirectory.Source(
-                tracked, context.packs().of(volume.id(), Long.toString(volume.history().sequence() + 1)), baseOf(volume));
+                tracked, context.packs().of(volume.id(), Long.toString(volume.history().sequence() + 1)), baseOf(volume), isHead);
     }
 
     private static Optional<SnapshotRoot> baseOf(Volume volume) {
@@ -225,7 +264,7 @@ final class Snapshotter {
             return roots.containsKey(before.id()) && !baseOf(before).equals(Optional.of(roots.get(before.id())));
         }
 
-        Volume addedTo(Volume volume, Volume before, Map<String, Long> usedBytes, boolean evenIfUnchanged) {
+        Volume addedTo(Volume volume, Volume before, Map<String, Long> usedBytes, boolean evenIfUnchanged, Duration interval) {
             SnapshotRoot root = roots.get(volume.id());
             if (root == null) {
                 return volume;
@@ -235,7 +274,14 @@ final class Snapshotter {
             if (baseOf(before).isEmpty()) {
                 saved = saved.withHistory(saved.history().withDamage(""));
             }
-            return !changes(before) && !evenIfUnchanged ? saved
+            boolean appends = changes(before) || evenIfUnchanged;
+            if (cause != Cause.HEAD) {
+                // A marker may come to name the head as the content of a clean directory.
+                saved = saved.withHistory(saved.history().withHeadKept());
+            } else if (appends) {
+                saved = saved.withHistory(saved.history().beforeHeadAt(atMillis, interval.toMillis()));
+            }
+            return !appends ? saved
                     : saved.append(Snapshot.of(atMillis, cause, root, "", "").between(volume.owner().version(), 0));
         }
     }
@@ -258,10 +304,7 @@ final class Snapshotter {
         }
     }
 
-    private void commit(Map<String, Volume> before, UnaryOperator<Volume> change) throws IOException {
-        for (Volume volume : before.values()) {
-            advanceMarker(volume);
-        }
+    private void commit(Map<String, Volume> before, UnaryOperator<Volume> change) {
         records.updateAll(all -> {
             if (all.stream().filter(now -> isUnchanged(before.get(now.id()), now)).count() != before.size()) {
                 throw new IllegalStateException("this node no longer holds the volume");
@@ -274,17 +317,18 @@ final class Snapshotter {
     void settle() throws IOException {
         for (Volume volume : unsettled) {
             if (records.status(volume).kind() == DirectoryStatus.Kind.OWN) {
-                advanceMarker(volume);
+                records.local(volume).changeMarker(
+                        marker -> marker.isUnsynced() ? marker : marker.synced(volume.history().sequence() + 1));
                 records.update(volume, now -> isUnchanged(volume, now) ? advanced(now) : now);
             }
         }
         unsettled = List.of();
     }
 
-    /** The marker goes first, so that no crash makes the directory look older than its record. */
-    private void advanceMarker(Volume volume) throws IOException {
-        records.local(volume).changeMarker(
-                marker -> marker.at(Math.max(marker.sequence(), volume.history().sequence() + 1)).named(volume.fullName()));
+    /** The marker goes first, so that no crash makes the directory look older than its record. Heads write it only once. */
+    private void advanceMarker(Volume volume, boolean isHead) throws IOException {
+        records.local(volume).changeMarker(marker -> (isHead || users.isDurable() ? marker.unsynced(context.life().process())
+                : marker.synced(volume.history().sequence() + 1)).named(volume.fullName()));
     }
 
     private static boolean isUnchanged(Volume before, Volume now) {

@@ -48,8 +48,7 @@ record SurvivingDirectory(Path top, Optional<Marker> marker) {
     }
 
     boolean isCurrentFor(Volume volume) {
-        return sequence() >= volume.history().sequence()
-                && marker.filter(found -> found.token().equals(volume.home().token())).isPresent();
+        return marker.filter(found -> !found.isBehind(volume) && found.token().equals(volume.home().token())).isPresent();
     }
 
     /**

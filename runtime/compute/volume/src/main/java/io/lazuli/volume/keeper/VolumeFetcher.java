@@ -47,37 +47,53 @@ final class VolumeFetcher {
             return;
         }
         copiedAhead.remove(volume.id());
-        Optional<SnapshotRoot> root = fetch(volume);
+        Optional<SnapshotRoot> root = fetch(volume, VolumeRecords.rootOf(volume));
         long sequence = records.update(volume, UnaryOperator.identity()).history().sequence();
         Marker marker = new Marker(volume.fullName(), context.ids().get().toString(), sequence, Marker.State.UNSEEDED, "");
         LocalVolume local = records.local(volume);
         long usedBytes = root.isEmpty() ? 0 : local.usedBytes(volume, local.tracked(volume).lastUsage());
         local.mark(root.map(marker::clean).orElse(marker));
         records.update(volume, now -> now.home().isHeld() || now.history().sequence() != sequence
-                || !VolumeRecords.rootOf(now).equals(root) ? now : now.withHome(now.home().claimedBy(node, marker.token()))
+                || !VolumeRecords.rootOf(now).equals(root) || isPromisedElsewhere(now) ? now
+                : now.withHome(now.home().claimedBy(node, marker.token())).withHistory(now.history().withHeadKept())
+                        .withProtection(protection -> protection.claimedBy(node))
                         .withUsage(new Volume.Usage(usedBytes, 0, 0, "")));
     }
 
-    /** Follows the snapshots of a volume that moves here, and lets its holder release it. */
+    /** A former holder may still have its assignment, and must not take the volume back from its standby. */
+    boolean isPromisedElsewhere(Volume volume) {
+        String target = volume.home().moveTarget();
+        return volume.protection().automatic() && !target.isEmpty() && !target.equals(node);
+    }
+
+    /** Follows the snapshots of a volume that moves here or has its standby here, and tells when it has a whole copy. */
     void copyAhead(Volume moving) throws IOException {
-        Volume volume = records.update(moving, now -> now.withHome(now.home().withDirectoryOn(node)));
+        Volume volume = moving.home().directories().contains(node) ? moving
+                : records.update(moving, now -> now.withHome(now.home().withDirectoryOn(node)));
         if (!isSpare(volume) || !volume.home().isHeld() || !volume.history().damage().isEmpty()) {
             return;
         }
-        if (!VolumeRecords.rootOf(volume).equals(Optional.ofNullable(copiedAhead.get(volume.id())))) {
-            fetch(volume).ifPresent(root -> copiedAhead.put(volume.id(), root));
+        Optional<SnapshotRoot> kept = volume.newestKept().or(volume::newest).map(Snapshot::root);
+        if (!kept.equals(Optional.ofNullable(copiedAhead.get(volume.id())))) {
+            fetch(volume, kept).ifPresent(root -> copiedAhead.put(volume.id(), root));
         }
-        records.updateFenced(volume, now -> now.home().move() == Move.COPYING_AHEAD && now.home().moveTarget().equals(node)
-                ? now.withHome(now.home().withMove(Move.RELEASING)) : now);
+        if (!copied(volume).equals(volume)) {
+            records.updateFenced(volume, this::copied);
+        }
+    }
+
+    private Volume copied(Volume volume) {
+        boolean awaited = volume.home().move() == Move.COPYING_AHEAD && volume.home().moveTarget().equals(node);
+        return (awaited ? volume.withHome(volume.home().withMove(Move.RELEASING)) : volume)
+                .withProtection(protection -> copiedAhead.containsKey(volume.id()) ? protection.warmOn(node) : protection);
     }
 
     private boolean isSpare(Volume volume) {
         return !volume.isDeleted() && records.status(volume).kind() == DirectoryStatus.Kind.SPARE;
     }
 
-    private Optional<SnapshotRoot> fetch(Volume volume) throws IOException {
+    private Optional<SnapshotRoot> fetch(Volume volume, Optional<SnapshotRoot> root) throws IOException {
         LocalVolume local = records.local(volume);
-        Optional<SnapshotRoot> root = VolumeRecords.rootOf(volume);
         requireReplaceable(volume);
         if (root.isEmpty() || local.marker().isEmpty() || !Files.isDirectory(local.data())
                 || local.owners().problem().isPresent()) {
@@ -90,7 +106,9 @@ final class VolumeFetcher {
             }
             return root;
         } catch (SnapshotDamagedException e) {
-            records.noteDamage(volume, e);
+            if (root.equals(VolumeRecords.rootOf(volume))) {
+                records.noteDamage(volume, e);
+            }
             throw e;
         }
     }
@@ -105,30 +123,36 @@ final class VolumeFetcher {
         }
     }
 
-    /** Stores a stranded directory whole, because the snapshots that it came from may be gone. */
+    /**
+     * Stores a stranded directory whole, because it may be the last sound copy. Of a durable volume it stores only what the
+     * newest snapshot lacks, which is often nothing, because every crash strands one and its instance waits meanwhile.
+     */
     void salvage(Volume volume) throws IOException {
         LocalVolume local = records.local(volume);
         String requestId = "stranded-" + local.marker().map(marker -> marker.token() + "-" + marker.sequence())
                 .orElseGet(() -> context.ids().get().toString());
         if (volume.history().snapshots().stream().noneMatch(one -> one.requestId().equals(requestId))) {
             String tag = VolumePacks.newUploadTag();
-            records.update(volume, now -> now.withHistory(now.history().withUpload(tag, context.clock().epochMillis())));
+            Volume listed =
+                    records.update(volume, now -> now.withHistory(now.history().withUpload(tag, context.clock().epochMillis())));
+            Optional<SnapshotRoot> base = VolumeRecords.rootOf(listed)
+                    .filter(any -> listed.protection().durable() && listed.history().damage().isEmpty());
             try {
                 local.close();
-                var source = new TrackedDirectory.Source(
-                        local.tracked(volume), context.packs().of(volume.id(), tag), Optional.empty());
+                var source = new TrackedDirectory.Source(local.tracked(volume), context.packs().of(volume.id(), tag), base);
                 SnapshotRoot root = TrackedDirectory.capture(List.of(source), users).getFirst();
                 Snapshot kept = Snapshot.of(context.clock().epochMillis(), Cause.STRANDED, root, requestId, "left on " + node);
                 records.update(volume, now -> {
                     if (!now.history().uploads().containsKey(tag)) {
                         throw new IllegalStateException("the upload has taken too long");
                     }
-                    return now.withHistory(now.history().withoutUpload(tag)).append(kept);
+                    Volume done = now.withHistory(now.history().withoutUpload(tag));
+                    return base.equals(Optional.of(root)) ? done : done.append(kept);
                 });
             } finally {
                 records.update(volume, now -> now.withHistory(now.history().withoutUpload(tag)));
             }
-            LOG.info("What this node had of volume {} is now a stranded snapshot", volume.fullName());
+            LOG.info("What this node had of volume {} is now in its snapshots", volume.fullName());
         }
         local.mark(Marker.spare(volume));
         records.inspectAgain();

@@ -7,12 +7,14 @@ import io.lazuli.fabric.volume.VolumeOrder;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.role.RoleKind;
+import io.lazuli.spec.web.Barrier;
 import io.lazuli.volume.keeper.SnapshotEndpoint.Reply;
 import io.lazuli.volume.snapshot.SnapshotDamagedException;
 import io.lazuli.volume.snapshot.SnapshotReader;
 import io.lazuli.volume.snapshot.TrackedDirectory;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +22,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -28,6 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The reconciler of the volumes of one instance or group on a node. Each pass compares their records, their directories and the
@@ -49,6 +53,9 @@ final class VolumeKeeper {
     /** The use is reported when it has changed by one part in so many of the size, and with each snapshot. */
     private static final int USE_PARTS = 10;
 
+    /** So long barriers must have failed before gateways refuse further writes. An election takes less. */
+    private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     /** Work for which no program may use the volumes, and after which no node holds them. */
     private record Release(String reason, List<Volume> volumes, UnaryOperator<Volume> change) {}
 
@@ -59,6 +66,7 @@ final class VolumeKeeper {
     private final VolumeRecords records;
     private final Snapshotter snapshotter;
     private final VolumeFetcher fetcher;
+    private final VolumeProtector protector;
     private final Retries retries;
     private final long startedNanos;
     /** By {@link #measureKey}. */
@@ -68,6 +76,7 @@ final class VolumeKeeper {
     /** Why programs are kept from a volume, by its id. */
     private final Map<String, String> releasing = new HashMap<>();
     private OptionalLong movedNanos = OptionalLong.empty();
+    private OptionalLong unconfirmedSinceNanos = OptionalLong.empty();
 
     VolumeKeeper(KeeperContext context, InstanceKey instance, VolumeUsers users, Runnable onObstacleChange) {
         this.context = context;
@@ -78,6 +87,7 @@ final class VolumeKeeper {
         this.records = new VolumeRecords(context, instance);
         this.snapshotter = new Snapshotter(context, records, users);
         this.fetcher = new VolumeFetcher(context, records, users);
+        this.protector = new VolumeProtector(context, instance, records, users, onObstacleChange);
         this.retries = new Retries(instance, context.clock());
     }
 
@@ -89,11 +99,14 @@ final class VolumeKeeper {
         if (hurried) {
             retries.hurry();
         }
+        attempt("syncing the directory", snapshotter::syncIfUnused);
         boolean known = (!read && !hasFailures()) || attempt("reading the records", records::read);
         if (known) {
             attempt("creating the record", this::declare);
+            attempt("giving up the directory after a crash", this::giveUpUnsynced);
             attempt(SALVAGE, this::salvage);
             attempt("fetching the snapshot", this::claim);
+            attempt("preparing for a failover", protector::protect);
             attempt("the last snapshot before a move or restore", this::release);
             attempt(UPDATE, this::update);
             attempt("the snapshot that was asked for", this::takeOrdered);
@@ -101,7 +114,7 @@ final class VolumeKeeper {
         attempt("making room for other volumes", this::giveWay);
         attempt("measuring", this::measure);
         if (known) {
-            attempt("a snapshot", snapshotter::takeIfDue);
+            attempt("a snapshot", this::takeIfDue);
             attempt("copying ahead", this::copyAhead);
             attempt("deleting a directory", this::discard);
             attempt("reporting", this::report);
@@ -128,6 +141,67 @@ final class VolumeKeeper {
             return Optional.of(Reply.failed("its snapshot has failed on " + context.node() + ": " + Retries.describe(e)));
         } finally {
             publish();
+        }
+    }
+
+    /** Until {@link #confirm} may pause the programs again. */
+    long waitForAnswersNanos() {
+        return snapshotter.waitForAnswersNanos();
+    }
+
+    /** Stores all writes from before this call, and returns the judge of the barriers that were requested before it. */
+    Function<Barrier, Barrier.Outcome> confirm() throws InterruptedException {
+        long beganNanos = context.clock().nanos();
+        Set<String> stored = ownTokens(volume -> true);
+        try {
+            if (!snapshotter.takeForAnswers()) {
+                // A commit or this read proves that no other node has gone on meanwhile.
+                records.read();
+            }
+            stored.retainAll(ownTokens(volume -> volume.history().damage().isEmpty()));
+            unconfirmedSinceNanos = OptionalLong.empty();
+        } catch (IOException | RuntimeException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException("the snapshot for answers was interrupted");
+            }
+            LOG.atLevel(unconfirmedSinceNanos.isEmpty() ? Level.WARN : Level.DEBUG)
+                    .log("The answers of {} wait, because its snapshot has failed: {}", instance, e.toString());
+            unconfirmedSinceNanos = OptionalLong.of(unconfirmedSinceNanos.orElse(beganNanos));
+            stored.clear();
+        }
+        publish();
+        if (users.noteStall(unconfirmedSinceNanos.stream().anyMatch(nanos -> context.clock().nanos() - nanos >= STALL_NANOS))) {
+            onObstacleChange.run();
+        }
+        Set<String> own = ownTokens(volume -> true);
+        return barrier -> barrier.tokens().isEmpty() || !barrier.process().equals(context.life().process())
+                || !own.containsAll(barrier.tokens()) ? Barrier.Outcome.REFUSED
+                : stored.containsAll(barrier.tokens()) ? Barrier.Outcome.STORED : Barrier.Outcome.FAILED;
+    }
+
+    private Set<String> ownTokens(Predicate<Volume> test) {
+        return own(test).stream().map(volume -> volume.home().token()).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** See {@link VolumeProtector#renewLease}. Any thread. */
+    void renewLease() {
+        protector.renewLease();
+    }
+
+    /** A holder that is about to lose its volumes saves what it can. */
+    private void takeIfDue() throws IOException, InterruptedException {
+        if (own(volume -> !volume.protection().revocation().isEmpty()).isEmpty()) {
+            snapshotter.takeIfDue();
+        } else {
+            snapshotter.takeIfChanged();
+        }
+    }
+
+    /** The directory is then stranded, and this node claims the volume anew. */
+    private void giveUpUnsynced() {
+        for (Volume volume : records.having(DirectoryStatus.Kind.UNSYNCED)) {
+            LOG.info("Volume {} returns to its newest snapshot, because this node has not ended in order", volume.fullName());
+            records.updateFenced(volume, now -> now.withHome(now.home().abandonedFor(context.node())));
         }
     }
 
@@ -226,7 +300,8 @@ final class VolumeKeeper {
             movedNanos = OptionalLong.empty();
         }
         for (Volume volume : records.having(DirectoryStatus.Kind.SPARE)) {
-            boolean awaitedElsewhere = movedNanos.isPresent() && !volume.home().moveTarget().isEmpty() && !movesHere(volume);
+            boolean awaitedElsewhere = fetcher.isPromisedElsewhere(volume)
+                    || (movedNanos.isPresent() && !volume.home().moveTarget().isEmpty() && !movesHere(volume));
             if (!volume.home().isHeld() && isWanted(volume) && !users.isUsed(volume) && !awaitedElsewhere) {
                 fetcher.claim(volume);
             }
@@ -407,9 +482,13 @@ final class VolumeKeeper {
         return volume.home().moveTarget().equals(context.node());
     }
 
+    private boolean isCopiedHere(Volume volume) {
+        return movesHere(volume) || volume.protection().standby().equals(context.node());
+    }
+
     private void copyAhead() throws IOException {
         for (Volume volume : records.having(DirectoryStatus.Kind.SPARE)) {
-            if (movesHere(volume) && !users.isUsed(volume)) {
+            if (isCopiedHere(volume) && !users.isUsed(volume)) {
                 fetcher.copyAhead(volume);
             }
         }
@@ -418,8 +497,8 @@ final class VolumeKeeper {
     /** A former holder keeps its directory until another node has all of the volume. */
     private void discard() throws IOException {
         for (Volume volume : records.all()) {
-            boolean replaced =
-                    records.status(volume).kind() == DirectoryStatus.Kind.SPARE && volume.home().isHeld() && !movesHere(volume);
+            boolean replaced = records.status(volume).kind() == DirectoryStatus.Kind.SPARE && volume.home().isHeld()
+                    && !isCopiedHere(volume);
             if ((volume.isDeleted() || replaced) && records.isLocked(volume) && hasDirectory(volume) && !users.isUsed(volume)) {
                 fetcher.discard(volume);
             }
@@ -487,8 +566,8 @@ final class VolumeKeeper {
 
     /** Whether the node has nothing to do with these volumes. */
     boolean isUnconcerned() {
-        return !hasFailures()
-                && records.all().stream().noneMatch(volume -> hasDirectory(volume) || (movesHere(volume) && !volume.isDeleted()));
+        return !hasFailures() && records.all().stream()
+                .noneMatch(volume -> hasDirectory(volume) || (isCopiedHere(volume) && !volume.isDeleted()));
     }
 
     void close() {

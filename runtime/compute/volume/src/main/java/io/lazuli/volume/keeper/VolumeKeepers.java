@@ -6,6 +6,9 @@ import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.host.volume.InstanceVolumes.Obstacle;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceSpec;
+import io.lazuli.spec.role.VolumeOptions;
+import io.lazuli.spec.web.AnswerGate;
+import io.lazuli.spec.web.Barrier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +46,7 @@ final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
 
     private final KeeperContext context;
     private final ActorSystem<?> system;
-    /** Each keeper takes at most two. They are not virtual, because they spend their time in system calls. */
+    /** Each keeper takes at most two, and some to renew a lease. They are not virtual, because they spend their time in system calls. */
     private final ExecutorService threads = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_THREAD_SECONDS, TimeUnit.SECONDS,
             new SynchronousQueue<>(), Thread.ofPlatform().daemon().name("volume-", 1).factory(),
             new ThreadPoolExecutor.DiscardPolicy());
@@ -75,7 +78,7 @@ final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
         for (Volume volume : context.catalog().all()) {
             VolumeHome home = volume.home();
             if (unknown.remove(context.directory().resolve(volume.id())) || home.directories().contains(context.node())
-                    || home.moveTarget().equals(context.node())) {
+                    || home.moveTarget().equals(context.node()) || volume.protection().standby().equals(context.node())) {
                 wake(volume.unit());
             }
         }
@@ -143,6 +146,27 @@ final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
             withRunner(instance, runner -> runner.flush(done));
             return done;
         }).toArray(CompletableFuture<?>[]::new));
+    }
+
+    @Override
+    public Optional<AnswerGate> gateOf(InstanceSpec spec) {
+        VolumeOptions options = spec.options().volumes();
+        return !options.isDurable() && !options.automaticFailover() ? Optional.empty()
+                : Optional.of(withRunner(spec.volumeUnit(), runner -> { }).users.gateOf(spec));
+    }
+
+    @Override
+    public CompletionStage<Barrier.Outcome> confirm(Barrier barrier) {
+        CompletableFuture<Barrier.Outcome> outcome = new CompletableFuture<>();
+        withRunner(barrier.unit(), runner -> runner.confirm(barrier, outcome));
+        return outcome;
+    }
+
+    @Override
+    public void announceStop(boolean planned) {
+        if (context.life().stopsByPlan().getAndSet(planned) != planned) {
+            List.copyOf(runners.keySet()).forEach(this::wake);
+        }
     }
 
     @Override

@@ -42,7 +42,7 @@ public record VolumeLosses(List<Volume> volumes, String node, boolean up) {
     private boolean mayBeStranded(Volume volume) {
         VolumeHome home = volume.home();
         return home.isAbandonedOn(node) || (home.isHeld() && !home.node().equals(node) && !home.moveTarget().equals(node)
-                && home.directories().contains(node));
+                && !volume.protection().standby().equals(node) && home.directories().contains(node));
     }
 
     private Optional<Loss> judge(NodeDisk.VolumeDirectory directory) {
@@ -56,7 +56,7 @@ public record VolumeLosses(List<Volume> volumes, String node, boolean up) {
             return Optional.empty();
         }
         return switch (DirectoryStatus.of(volume, node, marker, DirectoryStatus.Content.FILES).kind()) {
-            case OWN, LOST, SPARE -> Optional.empty();
+            case OWN, LOST, UNSYNCED, SPARE -> Optional.empty();
             case STRANDED -> Optional.of(stranded(volume, ", in " + directory.path()));
             case FOREIGN -> Optional.of(unknown(directory, marker));
         };

@@ -140,7 +140,8 @@ final class VolumeRecords {
     }
 
     LocalVolume local(Volume volume) {
-        return locals.computeIfAbsent(volume.id(), id -> new LocalVolume(context.directory().resolve(id), context.level()));
+        return locals.computeIfAbsent(volume.id(),
+                id -> new LocalVolume(context.directory().resolve(id), context.level(), context.life().process()));
     }
 
     /** Gives up all directories. No pass may run. */

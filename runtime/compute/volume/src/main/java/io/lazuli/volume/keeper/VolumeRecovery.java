@@ -121,6 +121,10 @@ public final class VolumeRecovery {
         Volume recovered = volume.withHome(home).withHistory(history).withOrder(Optional.empty())
                 .withUsage(new Volume.Usage(volume.usage().usedBytes(), 0, 0, ""));
         report.add(headline, "volume " + volume.fullName() + ": " + outcomeOf(recovered));
+        if (taken && volume.newest().isPresent() && best.get().marker().orElseThrow().isUnsynced()) {
+            report.add("  ITS NODE HAD CRASHED. It goes on from its snapshot of "
+                    + Instant.ofEpochMilli(volume.newest().get().atMillis()) + ", and the directory becomes a stranded snapshot");
+        }
         return recovered;
     }
 

@@ -1,6 +1,7 @@
 package io.lazuli.volume.keeper;
 
 import io.lazuli.fabric.api.VolumeLayout;
+import io.lazuli.fabric.volume.Protection;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.host.volume.InstanceVolumes.Obstacle;
@@ -9,6 +10,8 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.VolumeMount;
+import io.lazuli.spec.web.AnswerGate;
+import io.lazuli.spec.web.Barrier;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
@@ -25,6 +28,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The programs that use the volumes of one instance or group, or wait for them. It admits them by the views that the keeper has
@@ -32,6 +37,9 @@ import java.util.stream.Stream;
  */
 final class VolumeUsers implements VolumeWriter {
 
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeUsers.class);
+    private static final Obstacle NO_LEASE = new Obstacle(Obstacle.Kind.FROZEN,
+            "its node cannot renew the lease of its volumes, because it reaches no majority or they are failing over");
     private static final long CANCEL_POLL_MILLIS = 100;
     /** So long a run waits while another node holds its volume, or while the keeper fails. */
     private static final long MAX_HOPELESS_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -67,7 +75,11 @@ final class VolumeUsers implements VolumeWriter {
         }
     }
 
+    final VolumeLease lease;
+
     private final Clock clock;
+    private final String node;
+    private final String process;
     private final Function<String, VolumeLayout> layouts;
     private final Runnable wakeKeeper;
     private final List<Attached> attached = new ArrayList<>();
@@ -77,6 +89,7 @@ final class VolumeUsers implements VolumeWriter {
     private List<VolumeView> views = List.of();
     /** Why the keeper does not get on; empty if it does. */
     private String problem = "";
+    private boolean stalled;
     private boolean paused;
     private long pausedNanos;
     private long starts;
@@ -84,6 +97,9 @@ final class VolumeUsers implements VolumeWriter {
 
     VolumeUsers(KeeperContext context, Runnable wakeKeeper) {
         this.clock = context.clock();
+        this.lease = new VolumeLease(clock);
+        this.node = context.node();
+        this.process = context.life().process();
         this.layouts = context.layouts();
         this.wakeKeeper = wakeKeeper;
     }
@@ -110,7 +126,62 @@ final class VolumeUsers implements VolumeWriter {
         return change(() -> {
             views = next;
             problem = nextProblem;
+            List<Protection> own = next.stream().filter(VolumeView::isOwn).map(view -> view.volume().protection()).toList();
+            // Programs whose volumes have gone on elsewhere need the lease most.
+            boolean stays = lease.isRequired() && (own.stream().anyMatch(Protection::automatic) || attached.stream()
+                    .flatMap(one -> one.found.values().stream()).anyMatch(first -> !isOwn(first.token())));
+            lease.require(stays || own.stream().anyMatch(Protection::leased));
         });
+    }
+
+    private boolean isOwn(String token) {
+        return views.stream().anyMatch(view -> view.isOwn() && view.token().equals(token));
+    }
+
+    /** As {@link #publish}, after the lease was renewed or time has passed. */
+    boolean checkLease() {
+        return change(() -> { });
+    }
+
+    /** Gives all programs the lease's present deadline. It blocks. Returns whether they all have it. */
+    boolean passLeaseOn() {
+        boolean all = true;
+        for (InstanceVolumes.User user : writers()) {
+            try {
+                user.followLease(lease::deadlineNanos);
+            } catch (IOException e) {
+                LOG.warn("A program has not got the lease of its volumes: {}", e.toString());
+                all = false;
+            }
+        }
+        return all;
+    }
+
+    /** The volumes that the node holds, and those that programs still use. */
+    synchronized List<Volume> held() {
+        return Stream.concat(views.stream().filter(VolumeView::isOwn),
+                attached.stream().flatMap(one -> one.found.values().stream())).map(VolumeView::volume).toList();
+    }
+
+    /** Whether a program runs on volumes for whose snapshots answers may wait. */
+    synchronized boolean isDurable() {
+        return attached.stream().anyMatch(one -> one.spec.options().volumes().isDurable()
+                || views.stream().anyMatch(view -> view.volume().protection().durable() && one.uses(view.volume().id())));
+    }
+
+    /** Returns whether that is news for gateways. */
+    synchronized boolean noteStall(boolean isStalled) {
+        boolean news = stalled != isStalled;
+        stalled = isStalled;
+        return news;
+    }
+
+    /** It has no tokens, and so confirms nothing, unless the copy has its volumes. */
+    synchronized AnswerGate gateOf(InstanceSpec spec) {
+        List<String> tokens = attached.stream().filter(one -> isSameCopy(one.spec, spec))
+                .flatMap(one -> one.found.values().stream()).map(VolumeView::token).sorted().toList();
+        return new AnswerGate(
+                spec.options().volumes().durability(), new Barrier(node, process, spec.volumeUnit(), tokens), stalled);
     }
 
     /** As {@link #publish}, for a token that is void whatever later views say. */
@@ -124,6 +195,7 @@ final class VolumeUsers implements VolumeWriter {
         synchronized (this) {
             List<Optional<Obstacle>> before = assigned.stream().map(this::obstacle).toList();
             change.run();
+            lease.check();
             fenced.retainAll(views.stream().map(VolumeView::token).collect(Collectors.toSet()));
             views = views.stream().map(view -> fenced.contains(view.token()) ? view.fenced() : view).toList();
             news = !before.equals(assigned.stream().map(this::obstacle).toList());
@@ -161,6 +233,9 @@ final class VolumeUsers implements VolumeWriter {
         }
         attached.stream().filter(one -> isSameCopy(one.spec, spec)).flatMap(one -> eviction(one).stream())
                 .forEach(reason -> all.add(new Obstacle(Obstacle.Kind.STOP, reason)));
+        if (lease.hasEnded()) {
+            all.add(NO_LEASE);
+        }
         if (spec.volumeVersion().awaitsJobs()) {
             all.add(new Obstacle(Obstacle.Kind.WAIT, spec.inGroup() ? "it starts after the jobs and roles before it"
                     : "the jobs of 'before-update' use its volumes first"));
@@ -182,9 +257,10 @@ final class VolumeUsers implements VolumeWriter {
     InstanceVolumes.Attachment attach(InstanceSpec spec, InstanceVolumes.User user) throws IOException, InterruptedException {
         Attached admitted = admit(spec, user);
         try {
+            user.followLease(lease::deadlineNanos);
             for (VolumeMount mount : spec.options().volumes().mounts()) {
                 VolumeView view = admitted.found.get(mount.name());
-                view.local().prepareForWrites(view.volume(), spec.options().hasImage(),
+                view.local().prepareForWrites(view.volume(), spec.options().hasImage(), isDurable(),
                         (directory, empty) -> prepare(admitted, mount, directory, empty));
             }
         } catch (IOException | RuntimeException e) {

@@ -74,6 +74,9 @@ record VolumeView(Volume volume, LocalVolume local, DirectoryStatus status, long
         if (status.kind() == DirectoryStatus.Kind.FOREIGN && volume.sharing().isPresent()) {
             return "waits until its former users have ended";
         }
+        if (status.kind() == DirectoryStatus.Kind.UNSYNCED) {
+            return "returns to its newest snapshot, because its node has crashed";
+        }
         return isOwn() ? releasing : volume.home().isHeld() ? "is on " + volume.home().node()
                 : volume.newest().isEmpty() ? "is being prepared" : "is being fetched from its snapshot";
     }

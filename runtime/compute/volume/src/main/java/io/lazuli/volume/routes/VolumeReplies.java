@@ -1,6 +1,7 @@
 package io.lazuli.volume.routes;
 
 import io.lazuli.api.volume.VolumeApi;
+import io.lazuli.fabric.volume.Protection;
 import io.lazuli.fabric.volume.Snapshot;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.spec.instance.InstanceKey;
@@ -36,7 +37,12 @@ final class VolumeReplies {
                 volume.newest().map(newest -> snapshot(newest, context)).orElse(null), usage.pauseMillis(),
                 orNull(usage.unsavedSinceMillis()), orNull(volume.retention().expiresAtMillis()), orNull(problem),
                 context.canFailOver(volume), volume.isShared() ? users(volume, context) : null,
-                volume.unit().isGroup() ? true : null);
+                volume.unit().isGroup() ? true : null, protection(volume.protection()));
+    }
+
+    private static VolumeApi.Protection protection(Protection stored) {
+        return stored.equals(Protection.NONE) ? null : new VolumeApi.Protection(stored.durable(),
+                !stored.automatic() ? "manual" : stored.isReady() ? "ready" : "unready", orNull(stored.standby()));
     }
 
     private static List<VolumeApi.User> users(Volume volume, VolumeContext context) {

@@ -103,9 +103,7 @@ record VolumeRequests(VolumeContext context) {
             throw conflict("FailoverRefused", named, "is on " + node + ", which is up; 'lazuli node drain " + node
                     + "' moves it without a loss");
         }
-        return ofInstance.stream().map(one -> !held.contains(one) ? one : one.withHome(one.home().abandoned())
-                .withOrder(Optional.empty())
-                .withUsage(new Volume.Usage(one.newest().map(last -> last.root().lengthBytes()).orElse(0L), 0, 0, ""))).toList();
+        return ofInstance.stream().map(one -> held.contains(one) ? one.failedOver() : one).toList();
     }
 
     static Volume deleteSnapshot(Volume volume, long number) {

@@ -25,6 +25,7 @@ final class DirectoryCapture implements AutoCloseable {
     private final LiveTree tree;
     private final PackStore store;
     private final Optional<SnapshotRoot> baseRoot;
+    private final boolean isHead;
     private final Set<Integer> fetched = new HashSet<>();
     private Optional<Binding> base = Optional.empty();
     private PackWriter packs;
@@ -32,7 +33,8 @@ final class DirectoryCapture implements AutoCloseable {
     private long unreadBytes;
     private long maxUnreadBytes;
 
-    DirectoryCapture(Index index, PackStore store, Optional<SnapshotRoot> baseRoot) {
+    DirectoryCapture(Index index, PackStore store, Optional<SnapshotRoot> baseRoot, boolean isHead) {
+        this.isHead = isHead;
         this.index = index;
         this.tree = index.tree;
         this.store = store;
@@ -81,7 +83,9 @@ final class DirectoryCapture implements AutoCloseable {
         if (base.isEmpty()) {
             Binding.bindToNothing(tree);
         }
-        packs = new PackWriter(store, base.map(Binding::manifest), Optional.of(index.local), index.tuning);
+        Optional<HeadPacks> head = Optional.of(index.headPacks).filter(any -> isHead);
+        head.ifPresent(sizes -> sizes.begin(tree.usage().lengthBytes()));
+        packs = new PackWriter(store, base.map(Binding::manifest), Optional.of(index.local), index.tuning, head);
     }
 
     /** Does what would make the pause longer. */
@@ -153,7 +157,11 @@ final class DirectoryCapture implements AutoCloseable {
         try {
             Binding stored = isUnchanged ? base.get() : write();
             tree.doubtLateWrites(FileClock.nowNanos());
-            index.commit(stored, maxUnreadBytes);
+            if (isHead) {
+                index.commitUnsynced(stored, maxUnreadBytes);
+            } else {
+                index.commit(stored, maxUnreadBytes);
+            }
             return stored.root();
         } catch (SnapshotDamagedException e) {
             index.damaged = baseRoot;
@@ -173,7 +181,7 @@ final class DirectoryCapture implements AutoCloseable {
 
     /** The files may have changed since the instant, so the blocks come from the store. */
     private byte[] readCompacted(Pack pack, int offset, int lengthBytes) throws IOException {
-        if (fetched.add(pack.number())) {
+        if (!pack.isTree() && fetched.add(pack.number())) {
             index.local.write(pack, store.read(pack.name(), 0, pack.lengthBytes()));
         }
         return index.local.read(pack, offset, lengthBytes);

@@ -1,6 +1,7 @@
 package io.lazuli.volume.snapshot;
 
 import io.lazuli.fabric.volume.SnapshotRoot;
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.volume.snapshot.linux.Descriptor;
 import io.lazuli.volume.snapshot.linux.Libc;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import org.slf4j.LoggerFactory;
 final class Index implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Index.class);
+    private static final String STAMPS = "stamps";
     /** The stamps are saved when reading their files again would cost more than this for each entry of the tree. */
     private static final int SAVE_COST_BYTES = 1024;
     /** An entry takes about so many times as long if the broker has to open it. */
@@ -22,6 +24,7 @@ final class Index implements AutoCloseable {
     final Tuning tuning;
     final Path state;
     final LocalPacks local;
+    final HeadPacks headPacks = new HeadPacks(System::nanoTime);
     LiveTree tree;
     /** Empty while the files may refer to packs that no snapshot has. */
     Optional<Binding> binding = Optional.empty();
@@ -38,7 +41,7 @@ final class Index implements AutoCloseable {
         this.state = state;
         this.tuning = tuning;
         local = new LocalPacks(state.resolve("packs"));
-        stamps = new StampFile(state.resolve("stamps"));
+        stamps = new StampFile(state.resolve(STAMPS));
         tree = new LiveTree(data, state, owners, project);
         distrustEvents();
     }
@@ -67,6 +70,13 @@ final class Index implements AutoCloseable {
         distrustEvents();
     }
 
+    /** For a directory whose disk may have lost writes. A stamp may have outlived its content. */
+    static void forgetStamps(Path state) throws IOException {
+        if (Files.deleteIfExists(state.resolve(STAMPS))) {
+            DurableFiles.sync(state);
+        }
+    }
+
     /** It comes after a scan and before the first binding. */
     void loadStamps() throws IOException {
         if (!hasLoadedStamps) {
@@ -80,9 +90,7 @@ final class Index implements AutoCloseable {
         if (tuning.syncs()) {
             sync(data);
         }
-        binding = Optional.of(bound);
-        local.retainTrees(bound.manifest().packs().values());
-        unsavedBytes += readBytes;
+        commitUnsynced(bound, readBytes);
         if (unsavedBytes > (long) tree.entries() * SAVE_COST_BYTES) {
             unsavedBytes = 0;
             try {
@@ -91,6 +99,13 @@ final class Index implements AutoCloseable {
                 LOG.warn("The index of {} cannot be saved, so its files are read again after a restart: {}", data, e.toString());
             }
         }
+    }
+
+    /** It saves no stamps, because they would vouch for contents that the disk may not have. */
+    void commitUnsynced(Binding bound, long readBytes) throws IOException {
+        binding = Optional.of(bound);
+        local.retainTrees(bound.manifest().packs().values());
+        unsavedBytes += readBytes;
     }
 
     static void sync(Path path) throws IOException {

@@ -21,6 +21,7 @@ final class PackWriter implements Chunk.Source, AutoCloseable {
     private final PackStore store;
     private final Optional<LocalPacks> local;
     private final Tuning tuning;
+    private final Optional<HeadPacks> head;
     private final Map<Integer, Pack> packs;
     private final PageCache pages;
     private final Tasks<Pack> uploads = new Tasks<>();
@@ -33,6 +34,12 @@ final class PackWriter implements Chunk.Source, AutoCloseable {
 
     /** @param local has the tree packs of the base. Without it nothing can be spooled */
     PackWriter(PackStore store, Optional<Manifest> base, Optional<LocalPacks> local, Tuning tuning) {
+        this(store, base, local, tuning, Optional.empty());
+    }
+
+    /** @param head present if the next snapshot may replace this one within moments */
+    PackWriter(PackStore store, Optional<Manifest> base, Optional<LocalPacks> local, Tuning tuning, Optional<HeadPacks> head) {
+        this.head = head;
         this.store = store;
         this.local = local;
         this.tuning = tuning;
@@ -92,7 +99,7 @@ final class PackWriter implements Chunk.Source, AutoCloseable {
         }
         byte[] manifest = new Manifest(tree.top(), needed, creditBytes, tree.hasOwners(), tree.hasAttributes()).encode();
         trees.bytes.raw(manifest, 0, manifest.length);
-        String name = store.put(trees.bytes.array(), trees.bytes.size());
+        String name = put(trees.bytes.array(), trees.bytes.size());
         String reference = Manifest.reference(name, Chunk.of(0, manifest, 0, manifest.length).at(0, last.lengthBytes()),
                 tree.hasAttributes());
         return new Stored(new SnapshotRoot(reference, tree.entries(), tree.lengthBytes()), Manifest.decode(manifest, name));
@@ -105,7 +112,13 @@ final class PackWriter implements Chunk.Source, AutoCloseable {
 
     private void upload(Pack pack, byte[] bytes) throws IOException {
         awaitUploads(MAX_UPLOADS - 1);
-        uploads.start(() -> pack.named(store.put(bytes, pack.lengthBytes())));
+        uploads.start(() -> pack.named(put(bytes, pack.lengthBytes())));
+    }
+
+    /** Any thread. */
+    private String put(byte[] bytes, int lengthBytes) throws IOException {
+        return head.isPresent() && HeadPacks.isShortLived(lengthBytes) ? store.putShortLived(bytes, lengthBytes)
+                : store.put(bytes, lengthBytes);
     }
 
     private void awaitUploads(int maxLeft) throws IOException {
@@ -132,9 +145,9 @@ final class PackWriter implements Chunk.Source, AutoCloseable {
 
         @Override
         public Chunk write(Chunk unplaced, byte[] from, int offset) throws IOException {
-            if (bytes.size() + unplaced.lengthBytes() > tuning.packBytes()) {
+            if (bytes.size() + unplaced.lengthBytes() > packBytes()) {
                 seal();
-                bytes.reserve(tuning.packBytes());
+                bytes.reserve(packBytes());
             }
             Chunk placed = unplaced.at(number, bytes.size());
             bytes.raw(from, offset, placed.lengthBytes());
@@ -142,7 +155,12 @@ final class PackWriter implements Chunk.Source, AutoCloseable {
             return placed;
         }
 
+        private int packBytes() {
+            return head.isEmpty() ? tuning.packBytes() : head.get().packBytes(tuning.packBytes());
+        }
+
         Pack register() throws IOException {
+            head.ifPresent(sizes -> sizes.count(bytes.size()));
             Pack pack = new Pack(number, "", isTree, bytes.size(), 0, isTree ? Pack.hashOf(bytes.array(), bytes.size()) : 0);
             packs.put(number, pack);
             if (isSpooling || (isTree && local.isPresent())) {

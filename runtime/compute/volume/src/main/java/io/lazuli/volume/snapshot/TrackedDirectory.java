@@ -28,8 +28,16 @@ public final class TrackedDirectory implements AutoCloseable {
     /** The time between two walks that only measure. It keeps them near 1 % of a core. */
     private static final long WALK_INTERVAL_NANOS_PER_ENTRY = 400_000;
 
-    /** @param base the snapshot whose packs may be used again; empty to store everything. The index may be of another one */
-    public record Source(TrackedDirectory directory, PackStore packs, Optional<SnapshotRoot> base) {}
+    /**
+     * @param base the snapshot whose packs may be used again; empty to store everything. The index may be of another one
+     * @param isHead whether the next snapshot may replace this one within moments. The directory is then not synced
+     */
+    public record Source(TrackedDirectory directory, PackStore packs, Optional<SnapshotRoot> base, boolean isHead) {
+
+        public Source(TrackedDirectory directory, PackStore packs, Optional<SnapshotRoot> base) {
+            this(directory, packs, base, false);
+        }
+    }
 
     /** @param passedLimit the limit of its own that keeps the volume from being stored; empty if it passes none */
     public record Measurement(DiskUsage usage, String passedLimit) {}
@@ -63,6 +71,11 @@ public final class TrackedDirectory implements AutoCloseable {
         return new TrackedDirectory(data.toAbsolutePath(), new Index(data.toAbsolutePath(), state, owners, project, tuning));
     }
 
+    /** For a directory that is not open, and whose disk may have lost writes. All its files are then read again. */
+    public static void distrustContents(Path state) throws IOException {
+        Index.forgetStamps(state);
+    }
+
     /** The project that it was opened for. */
     public String project() {
         return index.tree.project;
@@ -92,15 +105,16 @@ public final class TrackedDirectory implements AutoCloseable {
     }
 
     /**
-     * Stores the state that all directories have at one instant. Their own disk has at least that state on return.
+     * Stores the state that all directories have at one instant. Their own disk has at least that state on return,
+     * unless the snapshot is a head.
      *
      * @return in the order of the sources. A root equals its base if nothing has changed
      */
     public static List<SnapshotRoot> capture(List<Source> sources, VolumeWriter writers) throws IOException {
         sources.forEach(source -> source.directory.index.tree.hasChanged = true);
         try (Capture capture = new Capture(sources.stream()
-                .map(source -> new DirectoryCapture(source.directory.index, source.packs, source.base)).toList(), writers,
-                sources.getFirst().directory.project())) {
+                .map(source -> new DirectoryCapture(source.directory.index, source.packs, source.base, source.isHead)).toList(),
+                writers, sources.getFirst().directory.project())) {
             List<SnapshotRoot> roots = capture.run();
             sources.forEach(source -> source.directory.markUnchanged());
             return roots;

@@ -17,13 +17,17 @@ import io.lazuli.volume.snapshot.SnapshotDamagedException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /** Packs as blobs. Each volume has a private container of the internal account, which its first pack makes. */
 public final class PackBlobs implements PackInventory {
@@ -34,6 +38,7 @@ public final class PackBlobs implements PackInventory {
     private static final RetryPolicy RETRIES = new RetryPolicy(8, Backoff.exponential(250, 5_000),
             failure -> failure instanceof StorageException || failure instanceof CompletionException);
     private static final int MAX_OPEN_PACKS = 512;
+    private static final int MAX_DELETIONS = 16;
 
     private final SystemBlobs<RuntimeException> blobs;
     private final BiPredicate<String, String> isGone;
@@ -64,6 +69,15 @@ public final class PackBlobs implements PackInventory {
     @Override
     public void delete(String volumeId, String pack) {
         blobs.delete(CONTAINER_PREFIX + volumeId, pack, BlobConditions.NONE);
+    }
+
+    /** Deletions that are under way together share their commits. */
+    @Override
+    public void deleteAll(String volumeId, List<String> packs) {
+        packs.stream().gather(Gatherers.mapConcurrent(MAX_DELETIONS, pack -> {
+            delete(volumeId, pack);
+            return pack;
+        })).forEach(deleted -> { });
     }
 
     @Override
@@ -97,25 +111,33 @@ public final class PackBlobs implements PackInventory {
 
         @Override
         public String put(byte[] bytes, int lengthBytes) throws IOException {
+            return put(pack -> blobs.upload(container, pack, lengthBytes, new ByteArrayInputStream(bytes, 0, lengthBytes)::read));
+        }
+
+        @Override
+        public String putShortLived(byte[] bytes, int lengthBytes) throws IOException {
+            return lengthBytes > NewContent.MAX_SYSTEM_INLINE_BYTES ? put(bytes, lengthBytes)
+                    : put(pack -> new NewContent.Inline(Arrays.copyOf(bytes, lengthBytes)));
+        }
+
+        private String put(Function<String, NewContent> upload) throws IOException {
             String pack = tag + "-" + Long.toUnsignedString(UUID.randomUUID().getLeastSignificantBits(), Character.MAX_RADIX);
             return retrying(() -> {
                 try {
-                    write(pack, bytes, lengthBytes);
+                    write(pack, upload);
                 } catch (StorageException e) {
                     if (e.error() != CONTAINER_NOT_FOUND) {
                         throw e;
                     }
                     blobs.createContainerIfAbsent(container);
-                    write(pack, bytes, lengthBytes);
+                    write(pack, upload);
                 }
                 return pack;
             });
         }
 
-        private void write(String pack, byte[] bytes, int lengthBytes) {
-            NewContent content =
-                    blobs.upload(container, pack, lengthBytes, new ByteArrayInputStream(bytes, 0, lengthBytes)::read);
-            blobs.put(container, pack, content, Map.of(), BlobConditions.NONE);
+        private void write(String pack, Function<String, NewContent> upload) {
+            blobs.put(container, pack, upload.apply(pack), Map.of(), BlobConditions.NONE);
         }
 
         @Override

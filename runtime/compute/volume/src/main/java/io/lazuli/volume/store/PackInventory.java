@@ -1,5 +1,6 @@
 package io.lazuli.volume.store;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -13,6 +14,11 @@ public interface PackInventory extends VolumePacks {
     Map<String, Long> list(String volumeId);
 
     void delete(String volumeId, String pack);
+
+    /** As {@link #delete} for each of them, and faster. */
+    default void deleteAll(String volumeId, List<String> packs) {
+        packs.forEach(pack -> delete(volumeId, pack));
+    }
 
     /** Deletes all packs of a volume. */
     void erase(String volumeId);

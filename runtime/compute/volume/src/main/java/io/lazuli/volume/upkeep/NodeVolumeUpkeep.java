@@ -3,10 +3,12 @@ package io.lazuli.volume.upkeep;
 import com.typesafe.config.Config;
 import io.lazuli.api.Resource;
 import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.monitor.TroubleApi.Trouble;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.fabric.volume.VolumeDisposal;
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.service.ClusterMembers;
@@ -27,10 +29,12 @@ import io.lazuli.volume.store.PackInventory;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,6 +55,12 @@ public final class NodeVolumeUpkeep implements Service {
     @Override
     public void check(Config config) {
         backupTimeout(config);
+        failoverBackoffWindow(config);
+    }
+
+    private static Duration failoverBackoffWindow(Config config) {
+        return Duration.ofMillis(
+                new SettingsReader(config).millisIn("lazuli.volumes.failover-backoff-window", 0, TimeUnit.DAYS.toMillis(1)));
     }
 
     private static Duration backupTimeout(Config config) {
@@ -76,12 +86,16 @@ public final class NodeVolumeUpkeep implements Service {
         node.repeat(new Periodic.OnLeader("volume-sweeper", SWEEP_INTERVAL, FormatLevel.VOLUMES, sweeper::run, sweeper::resign));
         node.repeat(new Periodic.OnLeader("volume-verifier", VERIFIER_INTERVAL, FormatLevel.VOLUMES,
                 new SnapshotVerifier(catalog, packs, node.clock())::run));
+        FailoverWatch failovers = new FailoverWatch(catalog, failoverBackoffWindow(node.config()), node.clock());
+        node.repeat(new Periodic.OnEveryNode("volume-failover", FailoverWatch.INTERVAL, () -> failovers.run(
+                new ClusterMembers(node.system()).reachable(),
+                node.leadsStore() && node.formatLevel().hasReached(FormatLevel.DURABLE_VOLUMES))));
         VolumeMeter meter = new VolumeMeter(node.require(UsageSink.class));
         node.repeat(new Periodic.OnLeader("volume-meter", METER_INTERVAL, FormatLevel.VOLUMES,
                 () -> meter.count(catalog.all(), node.machineClock().nanos()), meter::resign));
 
         node.provide(Hooks.TroubleSource.class, new Hooks.TroubleSource(Hooks.TroubleSource.VOLUMES, () -> CompletableFuture
-                .supplyAsync(() -> survey(node).flatMap(one -> one.troubles().stream()).toList(), Thread::startVirtualThread)));
+                .supplyAsync(() -> troubles(node), Thread::startVirtualThread)));
         int maxNames = node.config().getInt("lazuli.metrics.max-names");
         node.metrics("volumes", samples -> {
             if (node.leadsStore()) {
@@ -90,6 +104,12 @@ public final class NodeVolumeUpkeep implements Service {
                         .forEach(one -> one.sample(samples));
             }
         });
+    }
+
+    private static List<Trouble> troubles(ServiceContext node) {
+        List<VolumeHealth> volumes = survey(node).toList();
+        Map<String, String> flapping = volumes.isEmpty() ? Map.of() : Blocking.await(node.require(Hooks.FlappingNodes.class).find());
+        return volumes.stream().flatMap(one -> one.troubles(flapping).stream()).toList();
     }
 
     /** Volumes that a person has given up need no attention. */

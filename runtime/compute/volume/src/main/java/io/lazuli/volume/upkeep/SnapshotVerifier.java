@@ -59,7 +59,9 @@ final class SnapshotVerifier {
     }
 
     private void verify(Volume volume) {
-        SnapshotRoot root = volume.newest().orElseThrow().root();
+        // The packs of a head may be collected long before it is read. Only the newest snapshot can clear a damage.
+        SnapshotRoot root = volume.newestKept().filter(any -> volume.history().damage().isEmpty()).or(volume::newest)
+                .orElseThrow().root();
         Duration pause = SHORT_INTERVAL;
         Set<String> failedPacks = ConcurrentHashMap.newKeySet();
         try {

@@ -41,7 +41,7 @@ record Thinning(long nowMillis, long settledMillis, long steadySinceMillis) {
                 case MANUAL, STRANDED -> true;
                 case UPDATE, BEFORE_RESTORE, RESTORED ->
                         counts.merge(snapshot.cause(), 1, Integer::sum) <= MAX_MARKED && ageMillis < MAX_AGE.toMillis();
-                case PERIODIC, STOP -> kept.size() < MAX_RECENT && ageMillis < RECENT.toMillis();
+                case PERIODIC, STOP, HEAD -> kept.size() < MAX_RECENT && ageMillis < RECENT.toMillis();
             };
             if (staysByCause || coversGridPoint(snapshot.atMillis(), replacedAtMillis, trustedMillis)) {
                 kept.add(snapshot);

@@ -1,6 +1,7 @@
 package io.lazuli.volume.upkeep;
 
 import io.lazuli.api.ApiJson;
+import io.lazuli.api.monitor.Links;
 import io.lazuli.api.monitor.TroubleApi.Kind;
 import io.lazuli.api.monitor.TroubleApi.Trouble;
 import io.lazuli.fabric.volume.Snapshot;
@@ -9,7 +10,10 @@ import io.lazuli.fabric.volume.VolumeHome;
 import io.lazuli.kernel.config.Sizes;
 import io.lazuli.service.Samples;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -24,12 +28,24 @@ record VolumeHealth(Volume volume, Set<String> members, long nowMillis) {
     static final Duration MAX_UNSAVED = Duration.ofMinutes(10);
     /** So long the note on a stranded snapshot is shown. */
     static final Duration STRANDED_NOTE = Duration.ofDays(3);
+    /** The same for an automatic failover. */
+    static final Duration FAILOVER_NOTE = Duration.ofHours(1);
 
     private static final double NEARLY_FULL = 0.9;
 
-    /** The gravest first. */
+    /** Without those that the links between nodes tell. */
     List<Trouble> troubles() {
-        return Stream.of(waiting(), size(), damage(), overdue(), unreadable(), stranded()).flatMap(Optional::stream).toList();
+        return troubles(Map.of());
+    }
+
+    /**
+     * The gravest first.
+     *
+     * @param flapping the problems of the broken links over which nodes are removed, by those nodes
+     */
+    List<Trouble> troubles(Map<String, String> flapping) {
+        return Stream.of(brokenLink(flapping).or(this::waiting), size(), damage(), overdue(), unreadable(), failedOver(),
+                stranded()).flatMap(Optional::stream).toList();
     }
 
     void sample(Samples samples) {
@@ -42,6 +58,8 @@ record VolumeHealth(Volume volume, Set<String> members, long nowMillis) {
         samples.gauge("lazuli.volume.pause.seconds", "How long the last snapshot has paused the program",
                 volume.usage().pauseMillis() / 1e3, labels);
         samples.flag("lazuli.volume.waiting", "Whether the node or the directory of a volume is missing", waits(), labels);
+        samples.flag("lazuli.volume.failed.over", "Whether a volume has failed over by itself within the last hour",
+                failedOver().isPresent(), labels);
         samples.flag("lazuli.volume.damaged", "Whether the newest snapshot cannot be read", damage().isPresent(), labels);
     }
 
@@ -57,14 +75,40 @@ record VolumeHealth(Volume volume, Set<String> members, long nowMillis) {
     private Optional<Trouble> waiting() {
         VolumeHome home = volume.home();
         boolean lost = !home.lost().isEmpty();
+        boolean automatic = volume.protection().isReady() && volume.history().damage().isEmpty();
         return !waits() ? Optional.empty() : trouble(Kind.VOLUME,
                 (lost ? "has no usable directory on " + home.node() : "waits for " + home.node() + ", which is away")
                         + "; " + newestAge(),
-                home.lost(), "its instance starts on no other node until a person decides",
+                home.lost(), automatic ? "its instance is down until it fails over to " + volume.protection().standby()
+                        : "its instance starts on no other node until a person decides",
                 (lost ? "bring back the disk or the subordinate ids of " : "start ") + home.node()
                         + ", which loses nothing; or give up "
                         + (volume.newest().isPresent() ? "the writes since that snapshot" : "all its files")
                         + " with " + command("failover", ""));
+    }
+
+    private Optional<Trouble> brokenLink(Map<String, String> flapping) {
+        String node = volume.home().node();
+        return Optional.ofNullable(flapping.get(node)).flatMap(link -> trouble(Kind.VOLUME,
+                "is on " + node + ", which the cloud removes again and again over a broken link", link,
+                "the application " + volume.instance().deployment() + " stops each time",
+                Links.REMEDY + "; or move it without a loss by 'lazuli node drain " + node + "' while that node is in the cloud,"
+                        + " or stop that node and run " + command("failover", "")));
+    }
+
+    private Optional<Trouble> failedOver() {
+        return volume.protection().failovers().reversed().stream().findFirst()
+                .filter(last -> nowMillis - last.atMillis() < FAILOVER_NOTE.toMillis()).flatMap(last -> trouble(Kind.STRANDED,
+                        "has failed over from " + last.from() + " to " + last.to() + " by itself", "",
+                        "at " + time(last.atMillis()) + " it went on from its snapshot of " + time(last.snapshotAtMillis())
+                                + (volume.protection().durable() ? ", which has every write whose answer was held"
+                                        : ", without the writes since"),
+                        "find out why " + last.from() + " was lost; when it is back, " + command("show", "")
+                                + " lists what else it had as a stranded snapshot"));
+    }
+
+    private static Instant time(long epochMillis) {
+        return Instant.ofEpochMilli(epochMillis).truncatedTo(ChronoUnit.SECONDS);
     }
 
     private Optional<Trouble> size() {

@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -194,6 +195,7 @@ final class KeeperCloud implements Clock, AutoCloseable {
         /** Null while the instance does not run. */
         Program program;
         private Optional<InstanceSpec> assigned = Optional.empty();
+        private NodeLife life;
         private VolumeUsers users;
         private VolumeKeeper keeper;
 
@@ -205,6 +207,7 @@ final class KeeperCloud implements Clock, AutoCloseable {
         void crash() {
             Optional.ofNullable(keeper).ifPresent(VolumeKeeper::close);
             program = null;
+            life = new NodeLife(UUID.randomUUID().toString(), () -> true, new AtomicBoolean());
             users = new VolumeUsers(context(), () -> { });
             users.assign(assigned.stream().toList());
             keeper = new VolumeKeeper(context(), KEY, users, () -> { });
@@ -213,7 +216,7 @@ final class KeeperCloud implements Clock, AutoCloseable {
         KeeperContext context() {
             return new KeeperContext(name, directory.resolve(name), catalog, KeeperCloud.this::packs, spec -> true,
                     deployment -> layout, KeeperCloud.this, () -> ids.get(), Duration.ofMinutes(1), new ProjectPermits(1, 1),
-                    level, locks);
+                    level, locks, life);
         }
 
         Path top() {

@@ -63,7 +63,7 @@ class KeeperRunnerTest {
         KeeperContext usual = cloud.node("first").context();
         keepers = new VolumeKeepers(new KeeperContext(usual.node(), usual.directory(), usual.catalog(), usual.packs(),
                 usual.isLiving(), usual.layouts(), new FailingClock(), usual.ids(), SNAPSHOT_INTERVAL, usual.periodicSnapshots(),
-                usual.level(), usual.locks()), KIT.system());
+                usual.level(), usual.locks(), usual.life()), KIT.system());
         keepers.onChange(obstacleChanges::release);
         keepers.assign(List.of(SPEC));
         attachment = keepers.attach(SPEC, program);

@@ -157,7 +157,7 @@ class AttributesTest extends VolumeFixture {
             }
             assertTrue(index.tree.spool.lengthBytes() < AttributeSpool.TOLERATED_GARBAGE_BYTES + 50_000);
             index.tree.checkAttributes();
-            try (Capture capture = new Capture(List.of(new DirectoryCapture(index, packs, base)), writers, "red")) {
+            try (Capture capture = new Capture(List.of(new DirectoryCapture(index, packs, base, false)), writers, "red")) {
                 trackedCopy.restore(packs, capture.run().getFirst());
             }
         }

@@ -34,7 +34,7 @@ public sealed interface BlobContent extends WireMessage {
         }
     }
 
-    /** At most {@link NewContent#MAX_INLINE_BYTES} bytes, in one row of the span of data. */
+    /** The bytes of a {@link NewContent.Inline}, in one row of the span of data. */
     record Inline(long contentId, long lengthBytes) implements BlobContent {}
 
     /**

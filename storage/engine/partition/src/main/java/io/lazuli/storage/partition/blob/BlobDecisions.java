@@ -55,7 +55,7 @@ public final class BlobDecisions implements RangeLogic<BlobCommand> {
     public long bytesOf(BlobCommand sent) {
         BlobCommand command = plain(sent);
         return BYTES_PER_COMMAND + 2L * command.blob().length() + switch (command) {
-            case BlobCommand.PutBlockBlob put -> put.content().lengthBytes() <= NewContent.MAX_INLINE_BYTES ? put.content().lengthBytes() : 0;
+            case BlobCommand.PutBlockBlob put -> put.content() instanceof NewContent.Inline ? put.content().lengthBytes() : 0;
             case BlobCommand.CommitBlocks commit -> (long) commit.blocks().size() * BYTES_PER_BLOCK;
             case BlobCommand.EndCopy end -> (long) end.blocks().size() * BYTES_PER_BLOCK;
             case BlobCommand.BeginCopy begin when begin.content() != null -> begin.content().inline() != null

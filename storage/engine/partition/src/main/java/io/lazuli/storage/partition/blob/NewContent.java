@@ -9,9 +9,12 @@ public sealed interface NewContent extends WireMessage {
     /** Contents up to this length travel and live with the rows. */
     int MAX_INLINE_BYTES = 32 << 10;
 
+    /** The cloud's own services may keep so much with the rows, whose space is free soon after a deletion. */
+    int MAX_SYSTEM_INLINE_BYTES = 1 << 20;
+
     long lengthBytes();
 
-    /** 0 to {@link #MAX_INLINE_BYTES} bytes. */
+    /** 0 to {@link #MAX_INLINE_BYTES} bytes, or {@link #MAX_SYSTEM_INLINE_BYTES}. */
     record Inline(byte[] bytes) implements NewContent {
 
         @Override

@@ -1,0 +1,148 @@
+package io.lazuli.gateway;
+
+import io.lazuli.kernel.Clock;
+import io.lazuli.spec.web.AnswerGate;
+import io.lazuli.spec.web.Barrier;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Asks the nodes of durable instances whether their writes are stored. All answers of one instance share its barriers, of which
+ * one is under way at a time unless it is late. Thread-safe; no method blocks.
+ */
+public final class Barriers {
+
+    /** So long an answer waits for its barrier. */
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
+    /** After a failure and so long without a confirmation, further writes are refused. An election takes less. */
+    static final Duration STALL_AFTER = Duration.ofSeconds(5);
+    /** A request or its reply may be lost. */
+    private static final Duration RESEND_AFTER = Duration.ofSeconds(2);
+
+    /** Carries a barrier to its node. */
+    public interface Sender {
+
+        /** The stage must end within the timeout. */
+        CompletionStage<Barrier.Outcome> send(Barrier barrier, Duration timeout);
+    }
+
+    /** The answers that have arrived between two sends. */
+    private record Batch(CompletableFuture<Boolean> stored, long sinceNanos) {}
+
+    /** The barriers of one run. It exists until all that was asked is confirmed, or the node has refused. */
+    private static final class Pending {
+        /** By the number of the first send that covers them. Each leaves after {@link Barriers#TIMEOUT}. */
+        final NavigableMap<Long, Batch> batches = new TreeMap<>();
+        long sends;
+        long sentNanos;
+        boolean awaitsReply;
+        boolean failed;
+        long unconfirmedSinceNanos;
+
+        Pending(long nowNanos) {
+            unconfirmedSinceNanos = nowNanos;
+        }
+    }
+
+    private final Clock clock;
+    private final Map<Barrier, Pending> pending = new HashMap<>();
+    private volatile Sender sender = (barrier, timeout) -> CompletableFuture.completedStage(Barrier.Outcome.REFUSED);
+
+    Barriers(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** Until this is called, no answer is confirmed. */
+    public void sendBy(Sender other) {
+        sender = other;
+    }
+
+    /** Completes with whether all that the run wrote before this call is stored. False means that this is not known. */
+    CompletionStage<Boolean> request(Barrier barrier) {
+        List<Runnable> effects = new ArrayList<>();
+        Batch batch;
+        synchronized (this) {
+            long nowNanos = clock.nanos();
+            Pending run = pending.computeIfAbsent(barrier, any -> new Pending(nowNanos));
+            batch = run.batches.computeIfAbsent(run.sends + 1, any -> new Batch(new CompletableFuture<>(), nowNanos));
+            if (run.sends == 0) {
+                send(barrier, run, effects);
+            }
+        }
+        effects.forEach(Runnable::run);
+        return batch.stored();
+    }
+
+    /** Whether a request would only end with an unknown outcome. Barriers are then repeated until one is confirmed. */
+    boolean isStalled(AnswerGate gate) {
+        synchronized (this) {
+            Pending run = pending.get(gate.barrier());
+            if (run != null) {
+                return gate.stalled()
+                        || clock.nanos() - run.unconfirmedSinceNanos >= (run.failed ? STALL_AFTER : TIMEOUT).toNanos();
+            }
+        }
+        if (gate.stalled()) {
+            // The node's own retries back off for longer.
+            request(gate.barrier());
+        }
+        return gate.stalled();
+    }
+
+    /** Repeats barriers that have failed or are late, and gives up those that have timed out. It is called every second. */
+    public void retry() {
+        List<Runnable> effects = new ArrayList<>();
+        synchronized (this) {
+            long nowNanos = clock.nanos();
+            pending.forEach((barrier, run) -> {
+                run.batches.values().removeIf(batch -> nowNanos - batch.sinceNanos() >= TIMEOUT.toNanos()
+                        && effects.add(() -> batch.stored().complete(false)));
+                if (!run.awaitsReply || nowNanos - run.sentNanos >= RESEND_AFTER.toNanos()) {
+                    send(barrier, run, effects);
+                }
+            });
+        }
+        effects.forEach(Runnable::run);
+    }
+
+    private void send(Barrier barrier, Pending run, List<Runnable> effects) {
+        long number = ++run.sends;
+        run.sentNanos = clock.nanos();
+        run.awaitsReply = true;
+        effects.add(() -> sender.send(barrier, TIMEOUT).whenComplete(
+                (outcome, timeout) -> onReply(barrier, run, number, timeout == null ? outcome : Barrier.Outcome.FAILED)));
+    }
+
+    private void onReply(Barrier barrier, Pending run, long number, Barrier.Outcome outcome) {
+        List<Runnable> effects = new ArrayList<>();
+        synchronized (this) {
+            if (pending.get(barrier) != run) {
+                return;
+            }
+            run.awaitsReply &= number != run.sends;
+            run.failed = outcome == Barrier.Outcome.FAILED;
+            if (run.failed) {
+                return;
+            }
+            boolean stored = outcome == Barrier.Outcome.STORED;
+            Map<Long, Batch> ended = stored ? run.batches.headMap(number, true) : run.batches;
+            ended.values().forEach(batch -> effects.add(() -> batch.stored().complete(stored)));
+            ended.clear();
+            run.unconfirmedSinceNanos = clock.nanos();
+            if (run.batches.isEmpty()) {
+                pending.remove(barrier);
+            } else if (!run.awaitsReply) {
+                send(barrier, run, effects);
+            }
+        }
+        // The next barrier goes first.
+        effects.reversed().forEach(Runnable::run);
+    }
+}
