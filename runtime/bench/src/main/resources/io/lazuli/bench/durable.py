@@ -11,9 +11,10 @@ db.executescript("""pragma journal_mode = wal; pragma synchronous = normal;
 
 
 def fill():
-    """64 MiB, in one page for each row."""
-    return db.execute("""insert into pages with recursive n(i) as (select 1 union all select i + 1 from n where i < ?)
-        select randomblob(4000) from n""", [ROWS]).rowcount
+    """64 MiB, in one page for each row. The log would keep that length, so it is truncated."""
+    db.execute("""insert into pages with recursive n(i) as (select 1 union all select i + 1 from n where i < ?)
+        select randomblob(4000) from n""", [ROWS])
+    return db.execute("pragma wal_checkpoint(truncate)").fetchone()[0]
 
 
 def append():

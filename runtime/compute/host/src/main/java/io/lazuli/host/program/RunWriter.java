@@ -138,6 +138,10 @@ final class RunWriter implements VolumeWriter {
 
     @Override
     public synchronized Set<Long> pids() throws IOException {
+        if (pauses > 0 && !stopped.isEmpty()) {
+            // No process begins while all are stopped.
+            return watcher == null ? Set.of() : Set.copyOf(stopped);
+        }
         return watcher == null ? Set.of() : processes.look().stream().map(Task::pid).collect(Collectors.toSet());
     }
 

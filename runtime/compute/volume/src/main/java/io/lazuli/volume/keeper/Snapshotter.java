@@ -37,6 +37,8 @@ final class Snapshotter {
     private List<Volume> unsettled = List.of();
     /** Why the last attempt has failed; empty if it has not. */
     private String failure = "";
+    /** Whether the last snapshot for answers has found a change. The next one then saves the look for one. */
+    private boolean expectsChange;
     private long savedStops;
     private long walkedNanos;
     private volatile long unsavedSinceMillis;
@@ -97,11 +99,13 @@ final class Snapshotter {
     boolean takeForAnswers() throws IOException {
         List<Volume> open = open();
         // The programs run on, so a write can move to a file that the first look has passed. That raises another event.
-        if (isSaved(open, false) && !haveChanged(open, context.clock().nanos(), false)) {
+        if (open.isEmpty() || (!expectsChange && isSaved(open, false) && !haveChanged(open, context.clock().nanos(), false))) {
             return false;
         }
         failure = "";
+        List<Optional<SnapshotRoot>> before = records.own().stream().map(Snapshotter::baseOf).toList();
         take(List.of(), UnaryOperator.identity());
+        expectsChange = !before.equals(records.own().stream().map(Snapshotter::baseOf).toList());
         return true;
     }
 

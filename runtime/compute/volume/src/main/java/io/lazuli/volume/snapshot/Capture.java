@@ -34,7 +34,7 @@ final class Capture implements AutoCloseable {
 
     List<SnapshotRoot> run() throws IOException {
         // A snapshot after a stop may be the last on this node, so it does not rest on events.
-        boolean walks = writers.pids().isEmpty();
+        boolean walks = !directories.getFirst().isHead && writers.pids().isEmpty();
         long estimatedBytes = 0;
         for (DirectoryCapture directory : directories) {
             if (directory.scan(walks)) {

@@ -24,9 +24,23 @@ record Compaction(Set<Integer> packs, long creditBytes) {
     private static final int SPARSE_DIVISOR = 2;
     private static final int NEARLY_DEAD_DIVISOR = 16;
 
+    /**
+     * As {@link #plan}, for a snapshot that answers wait for. Most of its small packs die by themselves, as those of a log do. So
+     * it saves up, and compacts only when the packs have become many or its credit is full.
+     */
+    static Compaction planForHead(Manifest base, long newBytes, int packBytes) {
+        long creditBytes = base.creditBytes() + newBytes + ALLOWANCE_BYTES;
+        return creditBytes < packBytes && countTinyPacks(base, packBytes) <= MAX_TINY_PACKS
+                ? new Compaction(Set.of(), creditBytes) : plan(base, newBytes, packBytes);
+    }
+
+    private static long countTinyPacks(Manifest base, int packBytes) {
+        return base.packs().values().stream().filter(pack -> pack.lengthBytes() < packBytes / TINY_DIVISOR).count();
+    }
+
     static Compaction plan(Manifest base, long newBytes, int packBytes) {
         int tinyBytes = packBytes / TINY_DIVISOR;
-        long tinyPacks = base.packs().values().stream().filter(pack -> pack.lengthBytes() < tinyBytes).count();
+        long tinyPacks = countTinyPacks(base, packBytes);
         List<Pack> candidates = base.packs().values().stream()
                 .filter(pack -> pack.liveBytes() < pack.lengthBytes() / SPARSE_DIVISOR
                         || (tinyPacks > TOLERATED_TINY_PACKS && pack.lengthBytes() < tinyBytes))

@@ -21,11 +21,12 @@ final class DirectoryCapture implements AutoCloseable {
     /** Opening a file costs about as much as reading this. */
     private static final int FILE_COST_BYTES = 16 << 10;
 
+    final boolean isHead;
+
     private final Index index;
     private final LiveTree tree;
     private final PackStore store;
     private final Optional<SnapshotRoot> baseRoot;
-    private final boolean isHead;
     private final Set<Integer> fetched = new HashSet<>();
     private Optional<Binding> base = Optional.empty();
     private PackWriter packs;
@@ -73,7 +74,8 @@ final class DirectoryCapture implements AutoCloseable {
                     // The cloud has reached their format level, even if this node has not heard of it yet.
                     tree.keepAttributes();
                 }
-                Decoder.require(index.local.fetchTrees(store, manifest), "a checksum is wrong");
+                // Each chunk is checked when it is read, and after a failure nothing is known.
+                Decoder.require((isHead && known.isPresent()) || index.local.fetchTrees(store, manifest), "a checksum is wrong");
                 base = known.isPresent() ? known : Optional.of(Binding.bind(tree, baseRoot.get(), manifest, index.local));
             }
         } catch (SnapshotDamagedException e) {
@@ -172,6 +174,7 @@ final class DirectoryCapture implements AutoCloseable {
     private Binding write() throws IOException {
         packs.uploadSpool();
         Compaction compaction = base.isEmpty() ? Compaction.NONE
+                : isHead ? Compaction.planForHead(base.get().manifest(), packs.writtenBytes(), index.tuning.packBytes())
                 : Compaction.plan(base.get().manifest(), packs.writtenBytes(), index.tuning.packBytes());
         TreeWriter.Written written = new TreeWriter(packs, tree.spool, base.map(Binding::listings).orElse(Map.of()),
                 compaction.packs(), new PageCache(basePacks(), this::readCompacted)).write(tree.top);

@@ -15,6 +15,8 @@ import java.util.TreeMap;
 final class PackWriter implements Chunk.Source, AutoCloseable {
 
     private static final int MAX_UPLOADS = 3;
+    /** The blocks in a tree pack take at most one part in so many of a full pack. */
+    private static final int SHARED_PACK_DIVISOR = 8;
 
     record Stored(SnapshotRoot root, Manifest manifest) {}
 
@@ -50,8 +52,10 @@ final class PackWriter implements Chunk.Source, AutoCloseable {
         trees = new OpenPack(true);
     }
 
+    /** The first blocks of a head lie in its tree pack, so that a small one needs a single put. */
     Chunk.Sink blocks() {
-        return blocks;
+        return head.isEmpty() ? blocks : (unplaced, from, offset) ->
+                (writtenBytes < tuning.packBytes() / SHARED_PACK_DIVISOR ? trees : blocks).write(unplaced, from, offset);
     }
 
     Chunk.Sink trees() {
