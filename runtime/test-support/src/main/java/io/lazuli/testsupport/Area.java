@@ -21,6 +21,7 @@ public final class Area {
     public static final String DATABASES = "databases";
     public static final String DOCUMENTS = "documents";
     public static final String EDITING = "editing";
+    public static final String FAILOVER = "failover";
     public static final String FORMATS = "formats";
     public static final String GATEWAY = "gateway";
     public static final String NETWORKS = "networks";

@@ -144,10 +144,12 @@ final class PauseWatcher implements AutoCloseable {
             if (!lease.isEmpty()) {
                 // The dead shell may have frozen the run. This one has to find those processes before it can thaw them.
                 send("lease 0");
-                send(lease);
             }
             for (String order : orders) {
                 send(order);
+            }
+            if (!lease.isEmpty()) {
+                send(lease);
             }
             orders.subList(0, orders.lastIndexOf("resume") + 1).clear();
         }
