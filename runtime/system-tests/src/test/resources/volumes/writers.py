@@ -3,6 +3,7 @@
 Each line of its input asks for a line of JSON about the time since the last one:
   progress   waits until a row and a push that begin now are answered
   check      compares all that was ever answered with what the application has
+  stop       ends the writes, and waits for those under way
 """
 import collections
 import concurrent.futures
@@ -22,7 +23,7 @@ HOST, ROWS_PER_SECOND, PUSHES_PER_SECOND, TIMEOUT = sys.argv[1], 10, 0.5, 60
 PORTS = tuple(int(port) for port in sys.argv[2:])
 rows, pushes, answered_at, outcomes = {}, {}, [time.monotonic()], collections.Counter()
 newest = {"row": 0, "push": 0}
-work = tempfile.mkdtemp()
+work, stopped = tempfile.mkdtemp(), threading.Event()
 
 
 def git(*words, text=""):
@@ -61,10 +62,19 @@ def attempt(write, port):
 
 
 def repeat(write, per_second):
-    pool, start = concurrent.futures.ThreadPoolExecutor(1000), time.monotonic()
-    for number in itertools.count():
-        time.sleep(max(0, start + number / per_second - time.monotonic()))
-        pool.submit(attempt, write, PORTS[number % len(PORTS)])
+    with concurrent.futures.ThreadPoolExecutor(1000) as pool:
+        start = time.monotonic()
+        for number in itertools.count():
+            if stopped.wait(max(0, start + number / per_second - time.monotonic())):
+                return
+            pool.submit(attempt, write, PORTS[number % len(PORTS)])
+
+
+def stop():
+    stopped.set()
+    for thread in threads:
+        thread.join()
+    return {}
 
 
 def progress():
@@ -92,8 +102,11 @@ def check():
 
 
 git("init", "--bare")
-for arguments in ((row, ROWS_PER_SECOND), (push, PUSHES_PER_SECOND)):
-    threading.Thread(target=repeat, args=arguments, daemon=True).start()
-for line in sys.stdin:
-    print(json.dumps({"progress": progress, "check": check}[line.strip()]()), flush=True)
-os._exit(0)
+threads = [threading.Thread(target=repeat, args=arguments) for arguments in ((row, ROWS_PER_SECOND), (push, PUSHES_PER_SECOND))]
+for thread in threads:
+    thread.start()
+try:
+    for line in sys.stdin:
+        print(json.dumps({"progress": progress, "check": check, "stop": stop}[line.strip()]()), flush=True)
+finally:
+    stopped.set()

@@ -14,6 +14,7 @@ final class ClosedLoop {
 
     /** Of more requests than this, only the last ones count for the latency. */
     private static final int MAX_SAMPLES = 1 << 20;
+    private static final int MAX_SHOWN_BYTES = 1_000;
     private static final double SECOND_NANOS = 1e9;
     private static final double MILLI_NANOS = 1e6;
 
@@ -86,7 +87,7 @@ final class ClosedLoop {
             if (status / 100 == 2) {
                 latencyNanos[(int) (answered.getAndIncrement() % MAX_SAMPLES)] = System.nanoTime() - startNanos;
             } else {
-                failed("status " + status);
+                failed("status " + status + (connection.bodyBytes() < MAX_SHOWN_BYTES ? ": " + connection.body() : ""));
             }
         } catch (IOException e) {
             failed(e.toString());

@@ -201,12 +201,18 @@ final class Exchange implements RequestForwarder.Listener {
         }
         if (policy.isInMaintenance(role)) {
             turnAway();
-        } else if (acquireInstance(nowNanos)) {
+        } else if (!acquireInstance(nowNanos)) {
+            awaitInstance(nowNanos);
+        } else if (cannotBeStored(forwarder.upstream().listed().gate())) {
+            fail(Pages.CANNOT_STORE);
+        } else {
             enter(State.CONNECTING);
             forwarder.connect(nowNanos);
-        } else {
-            awaitInstance(nowNanos);
         }
+    }
+
+    private boolean cannotBeStored(AnswerGate gate) {
+        return HeldAnswer.isNeeded(gate, request) && shared.barriers.isStalled(gate);
     }
 
     private boolean acquireInstance(long nowNanos) {
@@ -256,11 +262,6 @@ final class Exchange implements RequestForwarder.Listener {
         }
         if (isBodyTooLarge()) {
             fail(Page.bodyTooLarge(limits.bodyBytes()));
-            return;
-        }
-        AnswerGate gate = forwarder.upstream().listed().gate();
-        if (HeldAnswer.isNeeded(gate, request) && shared.barriers.isStalled(gate)) {
-            fail(Pages.CANNOT_STORE);
             return;
         }
         enter(State.SENT);

@@ -25,11 +25,11 @@ public final class PauseCredit {
     }
 
     /**
-     * Whether pauses have taken most of the time so far, so that a failed check proves nothing. The frequent pauses of a durable
-     * role take a third at most.
+     * Whether pauses have taken over two thirds of the time so far, so that a failed check proves nothing. The frequent pauses
+     * of a durable role take half at most.
      */
     public boolean excusesFailure() {
-        return 2 * (pausedNanos.getAsLong() - spentNanos) > Clock.system().nanos() - beganNanos;
+        return 3 * (pausedNanos.getAsLong() - spentNanos) > 2 * (Clock.system().nanos() - beganNanos);
     }
 
     /** Returns whether a tick of a {@link Countdown} is paid from the credit, and so does not count. */

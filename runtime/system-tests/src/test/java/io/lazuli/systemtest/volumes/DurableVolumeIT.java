@@ -1,5 +1,42 @@
 package io.lazuli.systemtest.volumes;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.volume.VolumeApi;
+import io.lazuli.systemtest.support.SealedMachine;
+import io.lazuli.testing.Await;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.LongForm;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
 /**
  * The fault run of durable volumes, on three nodes that are not root. Rows and Git pushes arrive at constant rates through all
  * three gateways. The program never syncs. The long form has five faults of each kind, and prints the gaps between answers.

@@ -13,6 +13,7 @@ import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.job.JobCoordinators;
 import io.lazuli.fabric.job.VolumeSite;
+import io.lazuli.fabric.volume.Protection;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeHome;
 import io.lazuli.spec.agent.NodeCapacity;
@@ -20,6 +21,7 @@ import io.lazuli.spec.agent.NodeReport;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceState;
 import io.lazuli.spec.instance.InstanceStatus;
+import io.lazuli.spec.role.Durability;
 import io.lazuli.spec.role.Resources;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleOptions;
@@ -65,6 +67,32 @@ class VolumePlacementTest {
         cloud.add(2, 1_000);
         assertRunsOn(2);
         assertMoves("NONE");
+    }
+
+    @Test
+    void aDurableVolumeGetsAStandbyWhichTakesItsInstanceWhileGatewaysHoldItsRequests() {
+        volumes.add(WIKI, "data", "node-2");
+        RoleSpec plain = web(1, 600, "data");
+        cloud.deploy("wiki", SizedCloud.role("web", RoleKind.WEB, 1,
+                plain.options().with("volumes.durability", Durability.WRITES).with("volumes.automaticFailover", true)));
+        assertRunsOn(2);
+        assertEquals(Protection.NONE.withKeys(true, true).withStandby("node-1"), volumes.all().getFirst().protection());
+        cloud.machines.remove(1);
+        cloud.replaceController();
+        cloud.tick(6);
+        assertEquals("node-1", volumes.all().getFirst().protection().standby());
+
+        cloud.machines.remove(2);
+        cloud.replaceController();
+        cloud.tick(6);
+        volumes.update(volumes.all().getFirst(), volume -> volume.withProtection(now -> now.warmOn("node-3").withLease()));
+        cloud.tick(2);
+        assertEquals("its volume is on node-2, which is away; it goes on at node-3" + VolumePlan.FAILS_OVER_SOON, line());
+        assertEquals("", cloud.fleet.webRoles().getFirst().problem());
+
+        cloud.add(1, 1_000);
+        volumes.update(volumes.all().getFirst(), Volume::failedOver);
+        assertRunsOn(3);
     }
 
     @Test

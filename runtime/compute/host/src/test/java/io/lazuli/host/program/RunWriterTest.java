@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.host.volume.VolumeWriter;
+import io.lazuli.kernel.Clock;
 import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
@@ -91,6 +93,46 @@ class RunWriterTest {
             writer.keepWatched();
             return !RunProcesses.isStopped(group.pid());
         });
+    }
+
+    @Test
+    void aRunIsFrozenAtTheEndOfItsLeaseWithoutTheNodeAndOnlyARenewalThawsIt() throws Exception {
+        start(RunWriter.MAX_PAUSE, DAEMON + "while :; do echo >>file; done");
+        leaseFor(Duration.ofMillis(300));
+        await(this::areAllStopped);
+        writer.pause().close();
+        assertTrue(areAllStopped());
+        assertTrue(writer.frozenNanos() > 0);
+        long length = written();
+        leaseFor(Duration.ofHours(1));
+        await(() -> written() > length);
+    }
+
+    @Test
+    void aRenewalDoesNotEndAPauseAndAPauseDoesNotOutlastTheLease() throws Exception {
+        start(RunWriter.MAX_PAUSE, "echo; exec sleep 600");
+        try (VolumeWriter.Pause pause = writer.pause()) {
+            leaseFor(Duration.ZERO);
+            leaseFor(Duration.ofHours(1));
+            assertTrue(pause.hasHeld());
+            leaseFor(Duration.ZERO);
+        }
+        assertTrue(areAllStopped());
+        writer.followLease(OptionalLong::empty);
+        await(() -> !RunProcesses.isStopped(group.pid()));
+    }
+
+    private void leaseFor(Duration time) throws IOException {
+        writer.followLease(() -> OptionalLong.of(Clock.system().nanos() + time.toNanos()));
+    }
+
+    private boolean areAllStopped() throws IOException {
+        for (long pid : writer.pids()) {
+            if (!RunProcesses.isStopped(pid)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Test

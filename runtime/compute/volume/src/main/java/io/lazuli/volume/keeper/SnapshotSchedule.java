@@ -8,7 +8,7 @@ final class SnapshotSchedule {
     /** Pauses take at most one part in so many of the time. */
     private static final int PAUSE_PARTS = 50;
     /** The same while answers wait. */
-    private static final int PAUSE_PARTS_FOR_ANSWERS = 3;
+    private static final int PAUSE_PARTS_FOR_ANSWERS = 2;
 
     private final long intervalNanos;
     private long nextCheckNanos;

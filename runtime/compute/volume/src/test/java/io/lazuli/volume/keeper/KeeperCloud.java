@@ -13,12 +13,14 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.instance.VolumeVersion;
+import io.lazuli.spec.role.Durability;
 import io.lazuli.spec.role.ImageOptions;
 import io.lazuli.spec.role.Isolation;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleOptions;
 import io.lazuli.spec.role.VolumeMount;
 import io.lazuli.spec.role.VolumeOptions;
+import io.lazuli.spec.web.Barrier;
 import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.volume.snapshot.MemoryPacks;
 import io.lazuli.volume.snapshot.PackStore;
@@ -36,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -83,6 +86,13 @@ final class KeeperCloud implements Clock, AutoCloseable {
         return new InstanceSpec(KEY, number, "digest", RoleKind.WEB, "", Isolation.PROCESS, Map.of(), 1, 1,
                 RoleOptions.NONE.withImage(image).withVolumes(new VolumeOptions(List.of(mounts), false, "", 0)))
                 .withVolumeVersion(new VolumeVersion(number, 0, false)).ofDeployment(1, false);
+    }
+
+    static InstanceSpec durable(int number) {
+        InstanceSpec plain = version(number);
+        return new InstanceSpec(KEY, number, "digest", RoleKind.WEB, "", Isolation.PROCESS, Map.of(), 1, 1,
+                plain.options().withVolumes(new VolumeOptions(List.of(DATA), false, "", 0, Durability.WRITES, true)))
+                .withVolumeVersion(plain.volumeVersion()).ofDeployment(1, false);
     }
 
     Node node(String name) {
@@ -140,6 +150,7 @@ final class KeeperCloud implements Clock, AutoCloseable {
         Duration pauseTime = Duration.ZERO;
         int pauses;
         String evicted = "";
+        OptionalLong leaseDeadlineNanos = OptionalLong.empty();
         private int questions;
 
         String read() throws IOException {
@@ -153,6 +164,11 @@ final class KeeperCloud implements Clock, AutoCloseable {
         @Override
         public void seed(VolumeMount mount, Path empty) throws IOException {
             Files.writeString(empty.resolve("page"), "seed");
+        }
+
+        @Override
+        public void followLease(Supplier<OptionalLong> deadlineNanos) {
+            leaseDeadlineNanos = deadlineNanos.get();
         }
 
         @Override
@@ -246,7 +262,7 @@ final class KeeperCloud implements Clock, AutoCloseable {
 
         void step() throws IOException, InterruptedException {
             keeper.pass(true, true);
-            if (obstacle().filter(found -> found.kind() != Obstacle.Kind.WAIT).isPresent()) {
+            if (obstacle().filter(found -> found.kind().compareTo(Obstacle.Kind.FROZEN) > 0).isPresent()) {
                 stop();
             } else if (assigned.isPresent() && obstacle().isEmpty() && program == null) {
                 program = attach(assigned.get());
@@ -266,6 +282,26 @@ final class KeeperCloud implements Clock, AutoCloseable {
 
         Optional<SnapshotEndpoint.Reply> storeChanges() throws InterruptedException {
             return keeper.storeChanges();
+        }
+
+        Barrier barrier() {
+            return users.gateOf(assigned.orElseThrow()).barrier();
+        }
+
+        boolean isStalled() {
+            return users.gateOf(assigned.orElseThrow()).stalled();
+        }
+
+        Barrier.Outcome confirm(Barrier barrier) throws InterruptedException {
+            return keeper.confirm().apply(barrier);
+        }
+
+        void renewLease() {
+            keeper.renewLease();
+        }
+
+        void announceStop(boolean planned) {
+            life.stopsByPlan().set(planned);
         }
 
         void watch() {

@@ -76,6 +76,41 @@ class VolumeUpkeepTest {
     }
 
     @Test
+    void thePacksOfReplacedHeadsGoWithinAMinuteAndThoseOfKeptSnapshotsLater() {
+        catalog.update(volume, now -> now.withProtection(none -> none.withKeys(true, false)));
+        head("2-replaced");
+        sweepAfter(Duration.ZERO);
+        head("3-head");
+        catalog.update(volume, now -> now.withHistory(now.history().withSnapshots(now.newest().stream().toList())));
+        sweepAfter(PackCollector.HEAD_INTERVAL);
+        assertEquals(Set.of("1-a", "2-replaced", "3-head"), packs);
+        sweepAfter(PackCollector.HEAD_INTERVAL);
+        assertEquals(Set.of("1-a", "3-head"), packs);
+        assertEquals(20, present().history().storedBytes());
+        sweepAfter(PackCollector.INTERVAL, PackCollector.INTERVAL);
+        assertEquals(Set.of("3-head"), packs);
+    }
+
+    @Test
+    void anUploadGuardsOnlyTheHeadsThatItMayNeed() {
+        catalog.update(volume, now -> now.withProtection(none -> none.withKeys(true, false)));
+        head("2-base");
+        catalog.update(volume, now -> now.withHistory(now.history().withUpload("ux", clock.epochMillis())));
+        sweepAfter(Duration.ZERO);
+        head("3-replaced");
+        head("4-head");
+        sweepAfter(PackCollector.HEAD_INTERVAL, PackCollector.HEAD_INTERVAL);
+        assertEquals(Set.of("1-a", "2-base", "4-head"), packs);
+    }
+
+    private void head(String pack) {
+        packs.add(pack);
+        catalog.update(volume, now -> now.withHistory(now.history().withSequence(Long.parseLong(pack.substring(0, 1)))
+                        .beforeHeadAt(clock.epochMillis(), Long.MAX_VALUE))
+                .append(Snapshot.of(clock.epochMillis(), Snapshot.Cause.HEAD, root(pack), "", "")));
+    }
+
+    @Test
     void anUploadGuardsAllPacksForADay() {
         packs.addAll(Set.of("2-base", "ux-new"));
         sweeper.run();
