@@ -54,6 +54,32 @@ class RandomChangesTest extends VolumeFixture {
     }
 
     @Test
+    void headsAmongOtherSnapshotsAreWholeAndNeedABoundedNumberOfPacks() throws IOException {
+        changeAtRandom(100);
+        for (int round = 0; round < 5 * ROUNDS; round++) {
+            takesHeads = random.nextInt(10) > 0;
+            writeFile("heads/" + random.nextInt(100), random.nextInt(random.nextInt(10) == 0 ? 200_000 : 5_000));
+            if (random.nextInt(20) == 0) {
+                reopen(SMALL);
+            }
+            assertRoundTrip();
+            collectGarbage();
+        }
+        reader().verify();
+        assertTrue(reader().packs().size() < 80 + 4 * base.orElseThrow().lengthBytes() / SMALL.packBytes());
+    }
+
+    @Test
+    void aSmallHeadIsOnePack() throws IOException {
+        capture();
+        takesHeads = true;
+        writeFile("page", 5_000);
+        int before = packs.packs.size();
+        assertRoundTrip();
+        assertEquals(before + 1, packs.packs.size());
+    }
+
+    @Test
     void aChangedDirectoryReturnsToAnySnapshotAlsoWithoutEvents() throws IOException {
         Map<SnapshotRoot, List<String>> states = new LinkedHashMap<>();
         for (int round = 0; round < ROUNDS; round++) {

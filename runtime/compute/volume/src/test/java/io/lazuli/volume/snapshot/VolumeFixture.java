@@ -49,6 +49,8 @@ abstract class VolumeFixture {
     TrackedDirectory tracked;
     TrackedDirectory trackedCopy;
     Optional<SnapshotRoot> base = Optional.empty();
+    /** Whether the next snapshots are those of a durable volume. */
+    boolean takesHeads;
 
     @BeforeEach
     void open() throws IOException {
@@ -87,7 +89,8 @@ abstract class VolumeFixture {
     }
 
     SnapshotRoot capture(TrackedDirectory directory) throws IOException {
-        return TrackedDirectory.capture(List.of(new TrackedDirectory.Source(directory, packs, base)), writers).getFirst();
+        return TrackedDirectory.capture(List.of(new TrackedDirectory.Source(directory, packs, base, takesHeads)), writers)
+                .getFirst();
     }
 
     /** Returns the bytes that it has stored. */

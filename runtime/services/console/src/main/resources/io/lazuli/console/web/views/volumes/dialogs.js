@@ -35,7 +35,8 @@ export async function failOver(volume) {
   await confirmDestroy({
     title: `Go on without ${node}?`, submit: 'Fail over', typeName: deployment,
     text: `What was written since the newest snapshot is given up. `
-      + `If ${node} can store it later, it appears as a stranded snapshot.`,
+      + `If ${node} can store it later, it appears as a stranded snapshot.`
+      + (volume.state === 'waiting' ? ` If it is only cut off, its instance may still serve; switch it off first.` : ''),
     names: volumes.filter(other => other.node === node)
       .filter(other => volume.grouped ? other.grouped : other.role === role && other.index === index)
       .map(({ name, newest }) => newest

@@ -16,7 +16,7 @@ const POLL_MILLIS = 2000;
 const NEARLY_FULL = 0.9;
 const CAUSES = {
   periodic: ['Periodic'], stop: ['After a stop'], update: ['Before an update'], manual: ['By hand', 'info'],
-  'before-restore': ['Before a restore'], restored: ['Restored'], stranded: ['Stranded', 'warn'],
+  'before-restore': ['Before a restore'], restored: ['Restored'], stranded: ['Stranded', 'warn'], head: ['Newest state'],
 };
 
 export async function showVolume(view) {
@@ -80,22 +80,28 @@ const placeOf = ({ deployment, path, users, state, node, movingTo }) => [
   node && ` · on ${node}`, movingTo && ` · moving to ${movingTo}`,
 ];
 
-const warningsOf = ({ state, node, problem, unsavedSinceMillis }) => [
+const warningsOf = ({ state, node, problem, unsavedSinceMillis, protection }) => [
   state === 'waiting' && notice({ tone: 'bad', title: `${node} does not answer` },
-    'The instance waits for it. A failover goes on from the newest snapshot, without what was written since.'),
+    protection?.failover === 'ready' ? `Unless it returns, the instance goes on at ${protection.standby} by itself.`
+      : 'The instance waits for it. A failover goes on from the newest snapshot, without what was written since.'),
   state === 'over-size' && notice({ tone: 'bad' }, 'The instance is stopped. Raise the size, or restore a smaller snapshot.'),
   problem && notice({ tone: 'bad' }, userText(sentence(problem))),
   unsavedSinceMillis && notice({ tone: 'warn' }, `Changes have waited for a snapshot since ${formatTime(unsavedSinceMillis)}.`),
 ];
 
-const figuresOf = ({ usedBytes, sizeBytes, storedBytes, newest, pauseMillis }) => stats(
+const figuresOf = ({ usedBytes, sizeBytes, storedBytes, newest, pauseMillis, protection }) => stats(
   stat({
     label: 'Used', value: formatBytes(usedBytes), hint: `of ${formatBytes(sizeBytes)}`,
     tone: usedBytes >= NEARLY_FULL * sizeBytes && 'warn',
   }),
   stat({ label: 'Stored', value: formatBytes(storedBytes), hint: 'for all snapshots' }),
   stat({ label: 'Newest snapshot', value: newest && timeAgo(newest.atMillis), hint: newest && `number ${newest.number}` }),
-  stat({ label: 'Last pause', value: formatDuration(pauseMillis), hint: 'for a snapshot' }));
+  stat({ label: 'Last pause', value: formatDuration(pauseMillis), hint: 'for a snapshot' }),
+  protection && stat({
+    label: protection.durable ? 'Durable, failover' : 'Failover', value: protection.failover === 'ready' ? 'Automatic' : 'Manual',
+    hint: { ready: `to ${protection.standby}`, unready: 'until another node can take it' }[protection.failover],
+    tone: protection.failover === 'unready' && 'warn',
+  }));
 
 const snapshotTable = (view, actionsOf) => pagedTable(view, {
   label: 'Snapshots', key: ({ number }) => number,
