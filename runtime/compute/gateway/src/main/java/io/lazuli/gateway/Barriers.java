@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,7 +22,7 @@ public final class Barriers {
 
     /** So long an answer waits for its barrier. */
     static final Duration TIMEOUT = Duration.ofSeconds(30);
-    /** After a failure and so long without a confirmation, further writes are refused. An election takes less. */
+    /** So long after a failure that no confirmation has followed, further writes are refused. An election takes less. */
     static final Duration STALL_AFTER = Duration.ofSeconds(5);
     /** A request or its reply may be lost. */
     private static final Duration RESEND_AFTER = Duration.ofSeconds(2);
@@ -43,7 +44,7 @@ public final class Barriers {
         long sends;
         long sentNanos;
         boolean awaitsReply;
-        boolean failed;
+        OptionalLong failedNanos = OptionalLong.empty();
         long unconfirmedSinceNanos;
 
         Pending(long nowNanos) {
@@ -85,8 +86,9 @@ public final class Barriers {
         synchronized (this) {
             Pending run = pending.get(gate.barrier());
             if (run != null) {
-                return gate.stalled()
-                        || clock.nanos() - run.unconfirmedSinceNanos >= (run.failed ? STALL_AFTER : TIMEOUT).toNanos();
+                long nowNanos = clock.nanos();
+                return gate.stalled() || nowNanos - run.unconfirmedSinceNanos >= TIMEOUT.toNanos()
+                        || nowNanos - run.failedNanos.orElse(nowNanos) >= STALL_AFTER.toNanos();
             }
         }
         if (gate.stalled()) {
@@ -127,10 +129,11 @@ public final class Barriers {
                 return;
             }
             run.awaitsReply &= number != run.sends;
-            run.failed = outcome == Barrier.Outcome.FAILED;
-            if (run.failed) {
+            if (outcome == Barrier.Outcome.FAILED) {
+                run.failedNanos = OptionalLong.of(run.failedNanos.orElse(clock.nanos()));
                 return;
             }
+            run.failedNanos = OptionalLong.empty();
             boolean stored = outcome == Barrier.Outcome.STORED;
             Map<Long, Batch> ended = stored ? run.batches.headMap(number, true) : run.batches;
             ended.values().forEach(batch -> effects.add(() -> batch.stored().complete(stored)));

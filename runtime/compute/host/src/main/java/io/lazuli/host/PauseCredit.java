@@ -24,11 +24,8 @@ public final class PauseCredit {
         return pausedNanos.getAsLong() > spentNanos;
     }
 
-    /**
-     * Whether pauses have taken over two thirds of the time so far, so that a failed check proves nothing. The frequent pauses
-     * of a durable role take half at most.
-     */
-    public boolean excusesFailure() {
+    /** Whether pauses have taken over two thirds of the time so far. Those of a durable role take half at most. */
+    boolean isMostOfTheTime() {
         return 3 * (pausedNanos.getAsLong() - spentNanos) > 2 * (Clock.system().nanos() - beganNanos);
     }
 

@@ -68,8 +68,8 @@ class DurableVolumeIT {
         machine = new SealedMachine("lazuli-durable", "-Dlazuli.volumes.failover-backoff-window=0");
         up(1);
         for (int node : NODES) {
-            machine.runAsRoot("sh", "-c", "truncate -s 1G disk-$0 && mkfs.ext4 -q disk-$0 && mkdir -p cloud/node-$0/volumes"
-                    + " && mount -o loop disk-$0 cloud/node-$0/volumes && chown 65534 cloud/node-$0/volumes", "" + node);
+            machine.runAsRoot("sh", "-c", "truncate -s 1G disk-$0 && PATH=/usr/sbin:/sbin mkfs.ext4 -q disk-$0 && mkdir -p $1"
+                    + " && mount -o loop disk-$0 $1 && chown 65534 $1", "" + node, "cloud/node-" + node + "/volumes");
         }
         for (int node : List.of(2, 3)) {
             end(node, "TERM");

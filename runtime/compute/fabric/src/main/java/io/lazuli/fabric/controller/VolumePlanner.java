@@ -149,7 +149,7 @@ final class VolumePlanner {
         Optional<NodeId> present = unit.held().stream().map(entry -> entry.record().protection().standby())
                 .filter(name -> !name.isEmpty()).map(NodeId::new).filter(isFree).findFirst();
         Optional<ComputeNode> holder = mainHolder(unit).map(nodes::get);
-        return present.filter(node -> takesUnit.test(node) || (!isUrgent && !isAvailable(node)))
+        return present.filter(node -> takesUnit.test(node) || (!isAvailable(node) && (!isUrgent || nodes.containsKey(node))))
                 .or(() -> nodes.keySet().stream().filter(isFree.and(takesUnit)).min(Comparator
                         .comparing((NodeId node) -> holder.filter(own -> own.faultDomain().equals(nodes.get(node).faultDomain()))
                                 .isPresent())

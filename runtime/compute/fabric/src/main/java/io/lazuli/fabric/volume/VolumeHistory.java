@@ -39,18 +39,13 @@ public record VolumeHistory(
     }
 
     /**
-     * Makes room for the next head. The present one stays if it has lasted for the interval, or comes so long after the snapshot
-     * before it. So the list grows by at most two snapshots in each interval.
+     * Makes room for the next head. The present one stays if it is the last of its interval. That goes by the time alone, so all
+     * volumes of a group keep the same instants.
      */
     public VolumeHistory beforeHeadAt(long atMillis, long intervalMillis) {
-        List<Snapshot> own = snapshots.stream().filter(one -> one.cause() != Snapshot.Cause.STRANDED).toList();
-        if (own.size() < 2 || own.getLast().cause() != Snapshot.Cause.HEAD) {
-            return withHeadKept();
-        }
-        Snapshot head = own.getLast();
-        boolean stays = Math.abs(atMillis - head.atMillis()) >= intervalMillis
-                || Math.abs(head.atMillis() - own.get(own.size() - 2).atMillis()) >= intervalMillis;
-        return (stays ? this : withSnapshots(snapshots.stream().filter(one -> !one.equals(head)).toList())).withHeadKept();
+        return withSnapshots(snapshots.stream().filter(one -> one.cause() != Snapshot.Cause.HEAD
+                || Math.floorDiv(one.atMillis(), intervalMillis) != Math.floorDiv(atMillis, intervalMillis)).toList())
+                .withHeadKept();
     }
 
     public VolumeHistory withUpload(String tag, long nowMillis) {

@@ -1,6 +1,7 @@
 package io.lazuli.host.container;
 
 import io.lazuli.host.PauseCredit;
+import io.lazuli.host.PausedChecks;
 import io.lazuli.host.log.Mask;
 import io.lazuli.kernel.Clock;
 import io.lazuli.packing.image.ImageConfig;
@@ -25,7 +26,7 @@ public final class ContainerHealth implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile CheckHistory history = CheckHistory.EMPTY;
 
-    /** @param pausedNanos the sum of the run's pauses. A failed check that was mostly paused does not count */
+    /** @param pausedNanos the sum of the run's pauses. See {@link PausedChecks} */
     public ContainerHealth(Container container, ImageConfig.HealthCheck check, Mask mask, LongSupplier pausedNanos) {
         this.container = container;
         this.check = check;
@@ -44,11 +45,12 @@ public final class ContainerHealth implements AutoCloseable {
     }
 
     private void keepChecking() {
+        PausedChecks pausedChecks = new PausedChecks();
         try {
             do {
                 PauseCredit pauses = new PauseCredit(pausedNanos);
                 String failure = checkOnce();
-                if (failure.isEmpty() || !pauses.excusesFailure()) {
+                if (!pausedChecks.excuses(!failure.isEmpty(), pauses)) {
                     history = history.after(failure, check.retries());
                 }
             } while (!closed.await(history.waitMillis(check.intervalMillis()), TimeUnit.MILLISECONDS));

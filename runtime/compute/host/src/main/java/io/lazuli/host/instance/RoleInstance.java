@@ -2,6 +2,7 @@ package io.lazuli.host.instance;
 
 import io.lazuli.host.HostSettings;
 import io.lazuli.host.PauseCredit;
+import io.lazuli.host.PausedChecks;
 import io.lazuli.host.RunListener;
 import io.lazuli.host.StartFailure;
 import io.lazuli.host.code.CodeEvent;
@@ -134,6 +135,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     /** Of the newest run that had code; null before the first. */
     private RunHealth health;
     private HealthCheck healthCheck;
+    private PausedChecks pausedChecks = new PausedChecks();
     /** Of the timeout of the start or stop that is under way. */
     private PauseCredit pauses;
     /** What the log has last said of the health checks of that run. */
@@ -288,7 +290,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                 }
                 yield List.of();
             }
-            case Checked checked when !checked.result().problem().isEmpty() && checked.pauses().excusesFailure() ->
+            case Checked checked when pausedChecks.excuses(!checked.result().problem().isEmpty(), checked.pauses()) ->
                     judge(checked.run(), RunHealth::checkPaused, nowMillis);
             case Checked checked ->
                     judge(checked.run(), run -> logged(checked.result(), run.checked(checked.result())), nowMillis);
@@ -462,6 +464,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
         }
         health = new RunHealth(surroundings.settings().health(), spec.kind(), spec.options(), taken.port());
         healthCheck = new HealthCheck(spec.options(), health.checkTimeoutMillis(), () -> surroundings.hostNames().of(spec));
+        pausedChecks = new PausedChecks();
         loggedHealth = "";
         timers.startTimerWithFixedDelay(StartTick.class, new StartTick(run), Duration.ofMillis(health.startTickMillis()));
         reportEnd = surroundings.runs().started(spec);

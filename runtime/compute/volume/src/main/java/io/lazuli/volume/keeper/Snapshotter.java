@@ -28,6 +28,7 @@ final class Snapshotter {
     /** Walks find the writes that raise no event. */
     private static final long WALK_INTERVAL_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final Duration MAX_TURN_WAIT = Duration.ofSeconds(3);
+    private static final Duration DURABLE_TURN_WAIT = Duration.ofMillis(20);
 
     private final KeeperContext context;
     private final VolumeRecords records;
@@ -156,7 +157,9 @@ final class Snapshotter {
     }
 
     private boolean takeInTurn(String project) throws IOException, InterruptedException {
-        Optional<ProjectPermits.Permit> permit = context.periodicSnapshots().acquire(project, 1, MAX_TURN_WAIT);
+        // Barriers would wait behind this thread.
+        Optional<ProjectPermits.Permit> permit =
+                context.periodicSnapshots().acquire(project, 1, users.isDurable() ? DURABLE_TURN_WAIT : MAX_TURN_WAIT);
         if (permit.isEmpty()) {
             return false;
         }

@@ -151,7 +151,6 @@ final class VolumeKeeper {
 
     /** Stores all writes from before this call, and returns the judge of the barriers that were requested before it. */
     Function<Barrier, Barrier.Outcome> confirm() throws InterruptedException {
-        long beganNanos = context.clock().nanos();
         Set<String> stored = ownTokens(volume -> true);
         try {
             if (!snapshotter.takeForAnswers()) {
@@ -166,7 +165,7 @@ final class VolumeKeeper {
             }
             LOG.atLevel(unconfirmedSinceNanos.isEmpty() ? Level.WARN : Level.DEBUG)
                     .log("The answers of {} wait, because its snapshot has failed: {}", instance, e.toString());
-            unconfirmedSinceNanos = OptionalLong.of(unconfirmedSinceNanos.orElse(beganNanos));
+            unconfirmedSinceNanos = OptionalLong.of(unconfirmedSinceNanos.orElse(context.clock().nanos()));
             stored.clear();
         }
         publish();

@@ -33,8 +33,9 @@ final class Capture implements AutoCloseable {
     }
 
     List<SnapshotRoot> run() throws IOException {
+        boolean isHead = directories.getFirst().isHead;
         // A snapshot after a stop may be the last on this node, so it does not rest on events.
-        boolean walks = !directories.getFirst().isHead && writers.pids().isEmpty();
+        boolean walks = !isHead && writers.pids().isEmpty();
         long estimatedBytes = 0;
         for (DirectoryCapture directory : directories) {
             if (directory.scan(walks)) {
@@ -45,7 +46,8 @@ final class Capture implements AutoCloseable {
             }
             estimatedBytes = Math.min(estimatedBytes + directory.estimateBytes(), Limits.MAX_LENGTH_BYTES);
         }
-        try (ProjectPermits.Permit _ = TransferLane.forCapture(project, estimatedBytes, directories.size())) {
+        try (ProjectPermits.Permit _ = isHead ? TransferLane.forHead(project, estimatedBytes, directories.size())
+                : TransferLane.forCapture(project, estimatedBytes, directories.size())) {
             return readAndStore();
         }
     }

@@ -6,8 +6,8 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 
 /**
- * Bounds the heap of a node's transfers. Four lanes share a quarter of it, so a transfer waits only for its own kind. A transfer
- * takes one permit, outside any pause, and waits for no other while it has that. Projects take turns.
+ * Bounds the heap of a node's transfers. Each lane has a sixteenth of it, so a transfer waits only for its own kind. A
+ * transfer takes one permit, outside any pause, and waits for no other while it has that. Projects take turns.
  */
 final class TransferLane {
 
@@ -27,6 +27,8 @@ final class TransferLane {
 
     /** Most snapshots take this lane, so it has room for one more transfer of a project that has none in it. */
     private static final TransferLane SHORT = new TransferLane(LANE_MIB, Math.min(LANE_MIB, MAX_TRANSFER_MIB), MAX_KEEPER_WAIT);
+    /** Answers wait for these, so they wait for no restore. Only durable volumes use it. */
+    private static final TransferLane HEADS = new TransferLane(LANE_MIB, Math.min(LANE_MIB, MAX_TRANSFER_MIB), MAX_KEEPER_WAIT);
     private static final TransferLane LONG_CAPTURES = new TransferLane(LANE_MIB, 0, MAX_KEEPER_WAIT);
     private static final TransferLane LONG_RESTORES = new TransferLane(LANE_MIB, 0, MAX_KEEPER_WAIT);
     private static final TransferLane CLIENTS = new TransferLane(LANE_MIB, 0, MAX_CLIENT_WAIT);
@@ -45,6 +47,10 @@ final class TransferLane {
 
     static Permit forCapture(String project, long bytes, int directories) throws IOException {
         return (bytes <= MAX_SHORT_BYTES ? SHORT : LONG_CAPTURES).take(project, heapMibOf(bytes) * directories);
+    }
+
+    static Permit forHead(String project, long bytes, int directories) throws IOException {
+        return (bytes <= MAX_SHORT_BYTES ? HEADS : LONG_CAPTURES).take(project, heapMibOf(bytes) * directories);
     }
 
     static Permit forRestore(String project, long bytes) throws IOException {

@@ -29,6 +29,8 @@ final class FailoverPolicy {
     static final Duration ANNOUNCED_WAIT = Duration.ofMinutes(10);
     /** The holder's watcher looks twice a second, and clocks may differ in their rate. */
     static final Duration FENCING_TIME = VolumeLease.DURATION.plusSeconds(2);
+    /** A node that is only busy can look unreachable for a moment. */
+    static final Duration MIN_ABSENCE = Duration.ofSeconds(3);
     /** A holder that was lost again before this time has not really been back. */
     static final Duration STABLE_TIME = Duration.ofSeconds(30);
     /** Then the controller chooses another standby. */
@@ -58,9 +60,11 @@ final class FailoverPolicy {
 
     private final Duration backoffWindow;
     private final Map<Subject, Outage> outages = new HashMap<>();
+    private final Map<Subject, Long> absentNanos = new HashMap<>();
     /** When each revocation was first read. */
     private final Map<String, Long> revokedNanos = new HashMap<>();
     private final Map<String, Long> standbyAwayNanos = new HashMap<>();
+    private boolean waiting;
 
     /** @param backoffWindow each failover within it doubles the next wait */
     FailoverPolicy(Duration backoffWindow) {
@@ -69,7 +73,7 @@ final class FailoverPolicy {
 
     /** Whether time alone can lead to a step. */
     boolean isWaiting() {
-        return !outages.isEmpty() || !revokedNanos.isEmpty();
+        return waiting;
     }
 
     /** One change of the records of a unit. It changes nothing unless they are still as they were seen. */
@@ -91,6 +95,8 @@ final class FailoverPolicy {
                 .collect(Collectors.groupingBy(volume -> List.of(volume.unit(), volume.home().node()))).values().stream()
                 .collect(Collectors.toMap(FailoverPolicy::subjectOf, held -> held));
         outages.keySet().retainAll(subjects.keySet());
+        absentNanos.keySet().retainAll(subjects.keySet());
+        waiting = false;
         List<Protection> all = subjects.values().stream().flatMap(List::stream).map(Volume::protection).toList();
         remember(revokedNanos, all.stream().map(Protection::revocation), now);
         remember(standbyAwayNanos, all.stream().map(Protection::standby).filter(node -> !now.present().contains(node)), now);
@@ -109,9 +115,10 @@ final class FailoverPolicy {
     }
 
     private Optional<Step> decide(Subject subject, List<Volume> held, Moment now) {
-        boolean away = !now.present().contains(subject.holder()) || held.stream().anyMatch(one -> !one.home().lost().isEmpty());
-        Optional<Outage> outage = track(subject, away, now);
+        boolean absent = !now.present().contains(subject.holder()) || held.stream().anyMatch(one -> !one.home().lost().isEmpty());
+        Optional<Outage> outage = track(subject, absent, now);
         List<Protection> protections = held.stream().map(Volume::protection).toList();
+        waiting |= (absent || outage.isPresent()) && protections.stream().allMatch(one -> one.leased() && !one.standby().isEmpty());
         // A holder that comes and goes, as behind a broken link, gets its lease back only once.
         boolean isDue = outage.filter(one -> (one.away || one.losses > 1)
                 && now.nanos() - one.sinceNanos >= waitOf(subject, protections, now).minus(FENCING_TIME).toNanos()).isPresent();
@@ -126,14 +133,19 @@ final class FailoverPolicy {
                     ? change.apply(one -> one.withStandby("")) : Optional.empty();
         }
         if (protections.stream().anyMatch(one -> one.revocation().isEmpty())) {
-            return away ? change.apply(one -> one.withRevocation(now.revocation())) : Optional.empty();
+            return outage.orElseThrow().away ? change.apply(one -> one.withRevocation(now.revocation())) : Optional.empty();
         }
         return protections.stream().anyMatch(one -> now.nanos() - revokedNanos.get(one.revocation()) < FENCING_TIME.toNanos())
                 ? Optional.empty() : Optional.of(new Step(subject.unit(), held, volume -> failedOver(volume, now), true));
     }
 
-    private Optional<Outage> track(Subject subject, boolean away, Moment now) {
-        Outage outage = away ? outages.computeIfAbsent(subject, any -> new Outage(now.nanos())) : outages.get(subject);
+    private Optional<Outage> track(Subject subject, boolean absent, Moment now) {
+        long sinceNanos = absent ? absentNanos.computeIfAbsent(subject, any -> now.nanos()) : now.nanos();
+        if (!absent) {
+            absentNanos.remove(subject);
+        }
+        boolean away = now.nanos() - sinceNanos >= MIN_ABSENCE.toNanos();
+        Outage outage = away ? outages.computeIfAbsent(subject, any -> new Outage(sinceNanos)) : outages.get(subject);
         if (outage == null) {
             return Optional.empty();
         }

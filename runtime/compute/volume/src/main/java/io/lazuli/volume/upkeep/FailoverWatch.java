@@ -54,11 +54,22 @@ final class FailoverWatch {
         readNanos = clock.nanos();
         for (FailoverPolicy.Step step : policy.decide(volumes,
                 new FailoverPolicy.Moment(present, seen, readNanos, clock.epochMillis(), UUID.randomUUID().toString()))) {
+            take(step);
+        }
+    }
+
+    /** A step that fails holds up no other, and is decided anew in the next run. */
+    private void take(FailoverPolicy.Step step) {
+        try {
             List<Volume> after = catalog.updateUnit(step.unit(), step::applyTo);
+            Volume first = step.seen().getFirst();
             if (step.failsOver() && after.stream().anyMatch(volume -> !volume.home().isHeld())) {
-                Volume first = step.seen().getFirst();
-                LOG.warn("The volumes of {} fail over from {} to {}", step.unit(), first.home().node(), first.protection().standby());
+                LOG.warn("The volumes of {} fail over from {} to {}", step.unit(), first.home().node(),
+                        first.protection().standby());
             }
+        } catch (RuntimeException e) {
+            lastPresent = Set.of();
+            LOG.warn("A step in the failover of {} has failed: {}", step.unit(), e.toString());
         }
     }
 }

@@ -55,6 +55,7 @@ final class PackCollector {
     private final Set<String> everKept = new HashSet<>();
     /** An upload may build on any pack up to the sequence at which it was first seen. */
     private final Map<String, Long> uploadSequences = new HashMap<>();
+    private boolean isFirstHeadRound = true;
     private long headsDueNanos;
     private long dueNanos;
     private long countedNumber;
@@ -128,6 +129,9 @@ final class PackCollector {
                 garbage.removeIf(pack -> !SEQUENCE.matcher(tag).matches() || Long.parseLong(tagOf(pack)) <= Long.parseLong(tag));
             }
         }
+        // A new leader cannot tell what the snapshots that were just thinned out have needed.
+        everKept.addAll(isFirstHeadRound ? garbage : Set.of());
+        isFirstHeadRound = false;
         garbage.removeAll(everKept);
         List<String> doomed = garbage.stream().filter(garbageBefore::contains).toList();
         packs.deleteAll(known.id(), doomed);

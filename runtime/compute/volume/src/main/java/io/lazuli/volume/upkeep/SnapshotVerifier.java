@@ -59,9 +59,10 @@ final class SnapshotVerifier {
     }
 
     private void verify(Volume volume) {
-        // The packs of a head may be collected long before it is read. Only the newest snapshot can clear a damage.
-        SnapshotRoot root = volume.newestKept().filter(any -> volume.history().damage().isEmpty()).or(volume::newest)
-                .orElseThrow().root();
+        Snapshot newest = volume.newest().orElseThrow();
+        // The packs of a young head may be collected before they are read. Only the newest snapshot can clear a damage.
+        boolean mayGo = clock.epochMillis() - newest.atMillis() < SHORT_INTERVAL.toMillis() && volume.history().damage().isEmpty();
+        SnapshotRoot root = (mayGo ? volume.newestKept().orElse(newest) : newest).root();
         Duration pause = SHORT_INTERVAL;
         Set<String> failedPacks = ConcurrentHashMap.newKeySet();
         try {

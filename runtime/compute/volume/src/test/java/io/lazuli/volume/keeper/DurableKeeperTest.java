@@ -79,12 +79,12 @@ class DurableKeeperTest {
 
     @Test
     void frequentSnapshotsAddOneToTheHistoryEachMinuteAndEachKeptOneIsWhole() throws Exception {
-        int before = cloud.volume().history().snapshots().size();
-        for (int second = 1; second <= 200; second++) {
+        long before = cloud.volume().history().lastNumber();
+        for (int second = 1; second < 200; second++) {
             cloud.advance(Duration.ofSeconds(1));
             answer("at " + cloud.epochMillis());
         }
-        List<Snapshot> added = cloud.volume().history().snapshots().stream().skip(before).toList();
+        List<Snapshot> added = cloud.volume().history().snapshots().stream().filter(one -> one.number() > before).toList();
         assertEquals(List.of(Cause.PERIODIC, Cause.PERIODIC, Cause.PERIODIC, Cause.HEAD),
                 added.stream().map(Snapshot::cause).toList());
         for (Snapshot snapshot : added) {

@@ -41,9 +41,9 @@ class FailoverPolicyTest {
         present.remove(HOLDER);
         pass(4);
         assertFalse(volume.protection().revocation().isEmpty());
-        assertEquals(12, secondsUntilRelease());
+        assertEquals(11, secondsUntilRelease());
         assertEquals(STANDBY, volume.home().moveTarget());
-        assertEquals(List.of(new Protection.Failover(16_000, HOLDER, STANDBY, 0)), volume.protection().failovers());
+        assertEquals(List.of(new Protection.Failover(15_000, HOLDER, STANDBY, 0)), volume.protection().failovers());
         assertEquals("the volume wiki/web/0/data has failed over from node-1 to node-2 by itself",
                 new VolumeHealth(volume, present, 20_000).troubles().getFirst().problem());
     }
@@ -60,7 +60,7 @@ class FailoverPolicyTest {
     void aVolumeThatWouldLoseWritesWaitsForAReboot() {
         volume = volume.withProtection(now -> now.withKeys(false, true));
         present.remove(HOLDER);
-        assertEquals(301, secondsUntilRelease());
+        assertEquals(300, secondsUntilRelease());
     }
 
     @Test
@@ -68,10 +68,10 @@ class FailoverPolicyTest {
         Volume before = volume;
         present.remove(HOLDER);
         volume = before.withProtection(now -> now.withAnnouncement(true));
-        assertEquals(601, secondsUntilRelease());
+        assertEquals(600, secondsUntilRelease());
         volume = before;
         seen.remove(HOLDER);
-        assertEquals(601, secondsUntilRelease());
+        assertEquals(600, secondsUntilRelease());
     }
 
     @Test
@@ -82,9 +82,22 @@ class FailoverPolicyTest {
         pass(8);
         assertEquals("", volume.protection().revocation());
         present.remove(HOLDER);
-        pass(2);
+        pass(4);
         present.add(HOLDER);
         assertEquals(11, secondsUntilRelease());
+    }
+
+    @Test
+    void aBusyHolderThatLooksUnreachableForMomentsKeepsItsLease() {
+        Volume before = volume;
+        for (int round = 0; round < 20; round++) {
+            present.remove(HOLDER);
+            pass(2);
+            present.add(HOLDER);
+            pass(3);
+            assertEquals(before, volume);
+        }
+        assertFalse(policy.isWaiting());
     }
 
     @Test
@@ -92,7 +105,7 @@ class FailoverPolicyTest {
         Protection.Failover past = new Protection.Failover(0, STANDBY, HOLDER, 0);
         volume = volume.withProtection(now -> now.after(past).after(past));
         present.remove(HOLDER);
-        assertEquals(61, secondsUntilRelease());
+        assertEquals(60, secondsUntilRelease());
     }
 
     @Test
@@ -112,7 +125,7 @@ class FailoverPolicyTest {
     void aLostDirectoryFailsOverAndAStandbyThatStaysAwayIsGivenUp() {
         Volume before = volume;
         volume = before.withHome(before.home().withLost("its directory is missing"));
-        assertEquals(16, secondsUntilRelease());
+        assertEquals(15, secondsUntilRelease());
         volume = before;
         present.remove(STANDBY);
         pass(601);
@@ -122,7 +135,7 @@ class FailoverPolicyTest {
     @Test
     void aStepChangesNothingOnceItsRevocationIsCalledOff() {
         present.remove(HOLDER);
-        pass(16);
+        pass(15);
         List<Volume> calledOff = List.of(volume.withProtection(now -> now.withRevocation("")));
         FailoverPolicy.Step release = decide().getFirst();
         assertTrue(release.failsOver());
