@@ -205,7 +205,7 @@ class DurableVolumeIT {
             case CUT_OUTWARDS, CUT_INWARDS, CUT_BOTH_WAYS -> machine.runAsRoot("/usr/sbin/nft", "delete table ip cut");
         }
         Await.until("all nodes are up", () -> machine.tryLazuli("status" + endpoint(other(node))).out().lines()
-                .filter(line -> line.matches("node-. +up .*")).count() == NODES.size());
+                .filter(line -> line.matches("node-. +[0-9]+ +up .*")).count() == NODES.size());
     }
 
     /** Starts the nodes that are down, in the group of this one. */

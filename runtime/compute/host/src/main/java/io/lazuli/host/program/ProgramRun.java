@@ -91,8 +91,11 @@ public final class ProgramRun {
         return run;
     }
 
-    /** SIGTERM for all its processes, or the stop signal for an image. */
+    /** SIGTERM for all its processes, or the stop signal for an image. A frozen program would not react, and is killed. */
     public void stop() {
+        if (volumes.isFrozen()) {
+            killing = true;
+        }
         stopping = true;
         volumes.cancel();
         program.cancel();

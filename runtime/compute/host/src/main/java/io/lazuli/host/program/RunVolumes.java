@@ -68,6 +68,11 @@ public final class RunVolumes {
         return waited.nanos() + writer.map(own -> own.pausedNanos() + (cancelled ? 0 : own.frozenNanos())).orElse(0L);
     }
 
+    /** Whether the lease of its volumes has ended. Any thread; it does not block. */
+    boolean isFrozen() {
+        return writer.filter(RunWriter::hasLostLease).isPresent();
+    }
+
     /** Ends the waits before the start. Any thread; it does not block. */
     void cancel() {
         cancelled = true;

@@ -100,6 +100,11 @@ final class RunWriter implements VolumeWriter {
         }
     }
 
+    /** Whether the lease has ended. It does not block. */
+    boolean hasLostLease() {
+        return lease.hasEnded(Clock.system().nanos());
+    }
+
     /** For how long the run has been without its lease. It does not block. */
     long frozenNanos() {
         return lease.frozenNanos(Clock.system().nanos());
@@ -107,7 +112,7 @@ final class RunWriter implements VolumeWriter {
 
     /** As {@link #enter}, for the shell of a session. */
     synchronized String join(long rootPid, BooleanSupplier cancelled) throws IOException {
-        while (pauses > 0 || lease.hasEnded(Clock.system().nanos())) {
+        while (pauses > 0 || hasLostLease()) {
             if (cancelled.getAsBoolean() || Thread.currentThread().isInterrupted()) {
                 throw new InterruptedIOException("the start was cancelled");
             }

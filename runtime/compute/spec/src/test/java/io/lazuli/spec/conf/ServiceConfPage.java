@@ -118,7 +118,7 @@ final class ServiceConfPage {
                     + " [form of its lists](applications/role-keys.md#keys-of-a-sign-in).", StoredSection.IDENTITY),
             new Group("Ports", "ports publish", "[Private and public ports](applications/role-ports.md) need an image, or a"
                     + " project with its own network.", StoredSection.NETWORK),
-            new Group("Volumes", "volumes volumes-of", "See [volumes](applications/volumes.md), and the"
+            new Group("Volumes", "volumes volumes-of durable failover", "See [volumes](applications/volumes.md), and the"
                     + " [rules for their keys](applications/role-keys.md#keys-of-volumes).", StoredSection.VOLUMES),
             new Group("Images", "image port entrypoint", "See [images](applications/images.md), and the"
                     + " [rules for their keys](applications/role-keys.md#keys-of-images).",
