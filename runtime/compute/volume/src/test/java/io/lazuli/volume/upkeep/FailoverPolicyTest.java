@@ -41,9 +41,9 @@ class FailoverPolicyTest {
         present.remove(HOLDER);
         pass(4);
         assertFalse(volume.protection().revocation().isEmpty());
-        assertEquals(11, secondsUntilRelease());
+        assertEquals(12, secondsUntilRelease());
         assertEquals(STANDBY, volume.home().moveTarget());
-        assertEquals(List.of(new Protection.Failover(15_000, HOLDER, STANDBY, 0)), volume.protection().failovers());
+        assertEquals(List.of(new Protection.Failover(16_000, HOLDER, STANDBY, 0)), volume.protection().failovers());
         assertEquals("the volume wiki/web/0/data has failed over from node-1 to node-2 by itself",
                 new VolumeHealth(volume, present, 20_000).troubles().getFirst().problem());
     }
@@ -60,7 +60,7 @@ class FailoverPolicyTest {
     void aVolumeThatWouldLoseWritesWaitsForAReboot() {
         volume = volume.withProtection(now -> now.withKeys(false, true));
         present.remove(HOLDER);
-        assertEquals(300, secondsUntilRelease());
+        assertEquals(301, secondsUntilRelease());
     }
 
     @Test
@@ -68,10 +68,10 @@ class FailoverPolicyTest {
         Volume before = volume;
         present.remove(HOLDER);
         volume = before.withProtection(now -> now.withAnnouncement(true));
-        assertEquals(600, secondsUntilRelease());
+        assertEquals(601, secondsUntilRelease());
         volume = before;
         seen.remove(HOLDER);
-        assertEquals(600, secondsUntilRelease());
+        assertEquals(601, secondsUntilRelease());
     }
 
     @Test
@@ -84,7 +84,7 @@ class FailoverPolicyTest {
         present.remove(HOLDER);
         pass(4);
         present.add(HOLDER);
-        assertEquals(11, secondsUntilRelease());
+        assertEquals(12, secondsUntilRelease());
     }
 
     @Test
@@ -105,7 +105,7 @@ class FailoverPolicyTest {
         Protection.Failover past = new Protection.Failover(0, STANDBY, HOLDER, 0);
         volume = volume.withProtection(now -> now.after(past).after(past));
         present.remove(HOLDER);
-        assertEquals(60, secondsUntilRelease());
+        assertEquals(61, secondsUntilRelease());
     }
 
     @Test
@@ -125,7 +125,7 @@ class FailoverPolicyTest {
     void aLostDirectoryFailsOverAndAStandbyThatStaysAwayIsGivenUp() {
         Volume before = volume;
         volume = before.withHome(before.home().withLost("its directory is missing"));
-        assertEquals(15, secondsUntilRelease());
+        assertEquals(16, secondsUntilRelease());
         volume = before;
         present.remove(STANDBY);
         pass(601);
@@ -135,7 +135,7 @@ class FailoverPolicyTest {
     @Test
     void aStepChangesNothingOnceItsRevocationIsCalledOff() {
         present.remove(HOLDER);
-        pass(15);
+        pass(16);
         List<Volume> calledOff = List.of(volume.withProtection(now -> now.withRevocation("")));
         FailoverPolicy.Step release = decide().getFirst();
         assertTrue(release.failsOver());
