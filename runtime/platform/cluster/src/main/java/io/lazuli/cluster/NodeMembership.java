@@ -14,12 +14,14 @@ import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.StopStage;
 import io.lazuli.storage.store.LeaderBoard;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.Cancellable;
@@ -55,8 +57,16 @@ public final class NodeMembership implements Service {
                     () -> node.all(Hooks.GrowthCheck.class).stream().flatMap(check -> check.obstacle().stream()).findFirst());
         }
         LeaderBoard leaders = node.stores().leaderBoard();
-        ActorRef<Downing.Command> downing =
-                node.spawn(Downing.create(leaders, node::leadsStore, arrival.stableAfterMillis(), Clock.system()), "downing");
+        Runnable stepDown = () -> replicas.ifPresent(own -> node.blocking().execute(() -> own.store().transferAllAway()));
+        ActorRef<Downing.Command> downing = node.spawn(
+                Downing.create(leaders, node::leadsStore, stepDown, arrival.stableAfterMillis(), Clock.system()), "downing");
+        // Nobody can reach the groups of a node that was removed, and its programs may take long to end.
+        node.onStop(StopStage.HAND_OVER, () -> {
+            if (!node.stopsByPlan()) {
+                stepDown.run();
+            }
+            return CompletableFuture.completedStage(null);
+        });
         node.spawn(GossipPace.create(), "gossip-pace");
         node.spawn(OtherClusters.create(leaders, node::leadsStore, addresses(node, arrival.others())), OtherClusters.NAME);
         replicas.ifPresent(own -> own.raft().onEnded(peer -> downing.tell(Downing.raftPortClosed(peer.address()))));

@@ -13,7 +13,9 @@ import io.lazuli.fabric.volume.VolumeHome;
 import io.lazuli.host.volume.InstanceVolumes.Obstacle;
 import io.lazuli.spec.web.Barrier;
 import io.lazuli.spec.web.Barrier.Outcome;
+import io.lazuli.volume.store.StoredVolumes;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,6 +66,13 @@ class DurableKeeperTest {
         assertEquals(Outcome.STORED, one.confirm(barrier));
         assertEquals("second", newestText());
         assertFalse(one.isStalled());
+    }
+
+    @Test
+    void aRecordWithoutTheKeysHasNoFieldThatEarlierReleasesRefuse() {
+        Volume plain = cloud.volume().withProtection(now -> now.withKeys(false, false));
+        assertFalse(new String(StoredVolumes.rowOf(plain).value(), StandardCharsets.UTF_8).contains("protection"));
+        assertEquals(cloud.volume(), StoredVolumes.parse(StoredVolumes.rowOf(cloud.volume()).value()));
     }
 
     @Test

@@ -66,6 +66,7 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
     private final TimerScheduler<Command> timers;
     private final LeaderBoard board;
     private final BooleanSupplier leadsStore;
+    private final Runnable stepDown;
     private final Clock clock;
     private final Cluster cluster;
     private final DefaultFailureDetectorRegistry<Address> detectors;
@@ -79,15 +80,18 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
     private final Crowding crowding;
     private final PortProbe ports;
     private Set<Broken> broken = Set.of();
+    private long nextStepDownNanos;
 
     /**
      * @param board who votes in group 0
      * @param leadsStore whether this node leads it
+     * @param stepDown hands this node's leaderships to other voters, and does not block
      * @param silenceMillis for how long a member that is only silent may be unreachable, on a machine that is not busy
      */
-    public static Behavior<Command> create(LeaderBoard board, BooleanSupplier leadsStore, long silenceMillis, Clock clock) {
+    public static Behavior<Command> create(
+            LeaderBoard board, BooleanSupplier leadsStore, Runnable stepDown, long silenceMillis, Clock clock) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new Downing(context, timers, board, leadsStore, silenceMillis, clock)));
+                timers -> new Downing(context, timers, board, leadsStore, stepDown, silenceMillis, clock)));
     }
 
     /** To be told when a storage node's Raft port refuses connections, as often as it does. */
@@ -97,8 +101,10 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
 
     private Downing(
             ActorContext<Command> context, TimerScheduler<Command> timers, LeaderBoard board, BooleanSupplier leadsStore,
-            long silenceMillis, Clock clock) {
+            Runnable stepDown, long silenceMillis, Clock clock) {
         super(context);
+        this.stepDown = stepDown;
+        this.nextStepDownNanos = clock.nanos();
         this.timers = timers;
         this.board = board;
         this.findings = Findings.of(context.getSystem());
@@ -212,10 +218,15 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
 
     private void decide() {
         long nowNanos = clock.nanos();
-        for (UniqueAddress gone : plan.toRemove(view(nowNanos), nowNanos)) {
+        DowningPlan.View view = view(nowNanos);
+        for (UniqueAddress gone : plan.toRemove(view, nowNanos)) {
             LOG.warn("removing {} from the cluster: {}", gone.address(),
                     hasEnded(gone.address(), nowNanos) ? "it has ended" : "it does not answer");
             down(gone.address());
+        }
+        if (plan.mustStepDown(view, nowNanos) && nowNanos - nextStepDownNanos >= 0) {
+            nextStepDownNanos = nowNanos + DowningPlan.ISOLATION_NANOS;
+            stepDown.run();
         }
     }
 

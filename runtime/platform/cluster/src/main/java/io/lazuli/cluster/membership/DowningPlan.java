@@ -21,6 +21,7 @@ import org.apache.pekko.cluster.UniqueAddress;
  * <li>Two members that cannot reach each other, while others reach both, keep everybody from joining and leaving. If
  *     that lasts, the leader of group 0 removes one of them. It does the same, sooner, if a member that is to be removed waits
  *     for it. The link counts against a member only if the leader itself hears the other end.
+ * <li>A voter that reaches no majority of the voters removes nobody, and gives up its leaderships.
  * </ol>
  *
  * <p>Every node decides; they act one after the other, so that usually one does.
@@ -31,6 +32,8 @@ final class DowningPlan {
     static final long DISAGREEMENT_NANOS = 10_000_000_000L;
     /** The same while a removal waits for them. */
     static final long BLOCKING_NANOS = 3_000_000_000L;
+    /** For so long a voter may miss the majority before it gives up its leaderships. */
+    static final long ISOLATION_NANOS = 4_000_000_000L;
     /** So much later than the one before it a node acts. */
     static final long TURN_NANOS = 400_000_000L;
     static final long MAX_SILENCE_NANOS = 30_000_000_000L;
@@ -92,10 +95,28 @@ final class DowningPlan {
                 due.add(member);
             }
         }
-        if (gone.isEmpty() && view.leadsStore()) {
+        if (gone.isEmpty() && view.leadsStore() && !isIsolated(view, nowNanos, 0)) {
             disturber(view, nowNanos).ifPresent(due::add);
         }
         return due;
+    }
+
+    /**
+     * Whether this node must lead no group. Raft needs only one direction of a link, so a node behind a one-way cut can go on
+     * leading although no other member reaches it. It follows {@link #toRemove}.
+     */
+    boolean mustStepDown(View view, long nowNanos) {
+        return isIsolated(view, nowNanos, ISOLATION_NANOS);
+    }
+
+    /** Of two voters neither can tell which one is cut off. */
+    private boolean isIsolated(View view, long nowNanos, long forNanos) {
+        long missed = brokenSinceNanos.entrySet().stream()
+                .filter(entry -> entry.getKey().observer().equals(view.self()) && nowNanos - entry.getValue() >= forNanos)
+                .map(entry -> entry.getKey().subject()).filter(member -> isVoter(view, member))
+                .map(view.members()::get).distinct().count();
+        return view.voters().size() > view.majority() && isVoter(view, view.self())
+                && view.voters().size() - missed < view.majority();
     }
 
     /**

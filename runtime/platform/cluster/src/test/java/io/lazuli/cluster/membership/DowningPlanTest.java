@@ -1,6 +1,8 @@
 package io.lazuli.cluster.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.cluster.membership.DowningPlan.Broken;
 import io.lazuli.kernel.NodeId;
@@ -224,6 +226,19 @@ class DowningPlanTest {
     }
 
     @Test
+    void aLeaderThatReachesNoMajorityStepsDownAndRemovesNobody() {
+        leadsStore = true;
+        cannotReach(A, B);
+        assertEquals(Set.of(), removedBy(A, 0));
+        assertFalse(plan.mustStepDown(viewOf(A), DowningPlan.ISOLATION_NANOS));
+        cannotReach(A, C);
+        assertEquals(Set.of(), removedBy(A, 0));
+        assertFalse(plan.mustStepDown(viewOf(A), DowningPlan.ISOLATION_NANOS - 1));
+        assertTrue(plan.mustStepDown(viewOf(A), DowningPlan.ISOLATION_NANOS));
+        assertEquals(Set.of(), removedBy(A, 2 * DowningPlan.DISAGREEMENT_NANOS));
+    }
+
+    @Test
     void whoHoldsUpARemovalGoesSooner() {
         leadsStore = true;
         removalWaits = true;
@@ -257,15 +272,19 @@ class DowningPlanTest {
     }
 
     private Set<UniqueAddress> removedBy(UniqueAddress self, long nowNanos) {
+        return plan.toRemove(viewOf(self), nowNanos);
+    }
+
+    private DowningPlan.View viewOf(UniqueAddress self) {
         Map<UniqueAddress, NodeId> members = new HashMap<>();
         for (int number = 1; number <= 5; number++) {
             members.put(member(number), node(member(number)));
         }
         int majority = voters.isEmpty() ? 0 : voters.size() / 2 + 1;
         Set<NodeId> voting = voters.stream().map(DowningPlanTest::node).collect(Collectors.toUnmodifiableSet());
-        return plan.toRemove(new DowningPlan.View(
+        return new DowningPlan.View(
                 self, members, removalWaits, Set.copyOf(broken), voting, majority, leadsStore, ended, replaced.members(),
-                silenceNanos, heartbeatAgeNanos), nowNanos);
+                silenceNanos, heartbeatAgeNanos);
     }
 
     private static NodeId node(UniqueAddress member) {

@@ -170,6 +170,11 @@ public final class StoreNode implements AutoCloseable {
     /** Hands this node's leaderships to other replicas where there are any; completes when done or after a few seconds. */
     public CompletionStage<Void> prepareLeave() {
         leaving = true;
+        return transferAllAway();
+    }
+
+    /** As {@link #prepareLeave}, for a node that stays. Never fails. */
+    public CompletionStage<Void> transferAllAway() {
         CompletableFuture<?>[] transfers = led().keySet().stream()
                 .flatMap(group -> replica(group).stream())
                 .map(replica -> transferAway(replica.raft()))
