@@ -73,9 +73,14 @@ final class DurableVolumeLoad {
         ClosedLoop.Result many = load(NAME, APPEND, CLIENTS, ROUND);
         table.rate(CLIENTS + " clients append", cloud.nodes(), many, SpeedTable.ratio(many, plain, "writes that are not held"));
         // It writes its file again and again without a sync, so the file system always has much to write.
-        Process neighbour = new ProcessBuilder("python3", "-c", "import os\nfile = os.open('neighbour', os.O_CREAT | os.O_WRONLY)\n"
-                + "import time\nwhile not time.sleep(1): [os.pwrite(file, bytes(1 << 20), at << 20) for at in range("
-                + NEIGHBOUR_MIB + ")]").directory(folder.toFile()).inheritIO().start();
+        Process neighbour = new ProcessBuilder("python3", "-c", """
+                import os, time
+                file = os.open("neighbour", os.O_CREAT | os.O_WRONLY)
+                while True:
+                    for mebibyte in range(%d):
+                        os.pwrite(file, bytes(1 << 20), mebibyte << 20)
+                    time.sleep(1)
+                """.formatted(NEIGHBOUR_MIB)).directory(folder.toFile()).inheritIO().start();
         try {
             ClosedLoop.Result beside = load(NAME, APPEND, CLIENTS, ROUND);
             table.rate("the same beside a neighbour that writes " + NEIGHBOUR_MIB + " MiB", cloud.nodes(), beside,

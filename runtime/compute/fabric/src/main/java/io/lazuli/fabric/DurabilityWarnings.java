@@ -15,8 +15,8 @@ record DurabilityWarnings(long storageNodes, long computeNodes) {
         boolean automatic = roles.stream().anyMatch(role -> role.options().volumes().automaticFailover());
         List<String> warnings = new ArrayList<>();
         if (storageNodes < MIN_STORAGE_NODES && (automatic || !durable.isEmpty())) {
-            warnings.add("the cloud has " + storageNodes + " of the " + MIN_STORAGE_NODES + " storage nodes that it needs to go on"
-                    + " without any one node, so no volume fails over by itself"
+            warnings.add("the cloud has " + storageNodes + " of the " + MIN_STORAGE_NODES + " storage nodes that it needs"
+                    + " to go on without any one node, so no volume fails over by itself"
                     + (durable.isEmpty() ? "" : "; answered writes survive a crash or a power cut, but perhaps not a lost disk"));
         } else if (computeNodes < 2 && automatic) {
             warnings.add("the cloud has no second compute node, so no volume fails over by itself");

@@ -97,7 +97,7 @@ class DurableVolumeIT {
             Await.until("the volume has another node", () -> Optional.ofNullable(volume(other(node)).node())
                     .filter(holder -> !holder.equals("node-" + node)).isPresent());
             System.out.println(fault + " of node-" + node + ": " + ask("progress"));
-            assertTrue(machine.tryLazuli("status" + endpoint(other(node))).toString().contains("has failed over from node-" + node));
+            assertTrue(status(other(node)).contains("has failed over from node-" + node));
             heal(fault, node);
             assertNotEquals(node, awaitReady());
             assertNothingLost();
@@ -106,6 +106,22 @@ class DurableVolumeIT {
 
     @Test
     @Order(2)
+    void anApplicationWhoseNodeIsRemovedOverABrokenLinkIsNamedWithTheRemedy() throws IOException {
+        Files.writeString(machine.folder("plain").resolve("service.conf"),
+                "roles.idle { kind = worker, instances = 3, command = [sleep, 9999], volumes.data = on }");
+        machine.lazuli("deploy apps/plain");
+        // These are the ports of node-3 for other nodes.
+        cut(2, "tcp dport { 25720, 26200, 26250 }");
+        Await.until("status names the application", () -> status(1).lines().anyMatch(line -> line.contains("volume plain/idle/")
+                && line.contains("removes again and again over a broken link")));
+        assertTrue(status(1).contains("lazuli node drain node-"));
+        heal(Fault.CUT_OUTWARDS, 3);
+        machine.lazuli("rm plain --purge --yes");
+        assertNothingLost();
+    }
+
+    @Test
+    @Order(3)
     void anAnnouncedRestartCausesNoFailoverAndAPersonIsWarnedOfOne() throws IOException {
         int node = awaitReady();
         end(node, "TERM");
@@ -119,7 +135,7 @@ class DurableVolumeIT {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void withoutAMajorityTheProgramFreezesAndThawsAfterwards() throws IOException {
         int node = awaitReady();
         String run = machine.run("tail", "-n", "1", "pulse");
@@ -139,7 +155,7 @@ class DurableVolumeIT {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void afterAPowerCutOfAllNodesTheSnapshotOutranksTheTornDirectory() throws IOException {
         awaitReady();
         ask("progress");
@@ -156,7 +172,7 @@ class DurableVolumeIT {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void aDrainFailsNoWriteAndABackupHasAllThatWasAnswered() throws IOException {
         int node = awaitReady();
         ask("progress");
@@ -194,7 +210,8 @@ class DurableVolumeIT {
     }
 
     private static void cut(int node, String... packets) {
-        machine.runAsRoot("/usr/sbin/nft", Stream.of(packets).map(some -> "meta skgid " + (FIRST_GROUP + node) + " " + some + " drop;")
+        machine.runAsRoot("/usr/sbin/nft", Stream.of(packets)
+                .map(some -> "meta skgid " + (FIRST_GROUP + node) + " " + some + " drop;")
                 .collect(Collectors.joining(" ", "table ip cut { chain out { type filter hook output priority 0; ", " }; }")));
     }
 
@@ -204,7 +221,7 @@ class DurableVolumeIT {
             case PAUSE -> machine.runAsRoot("kill", "-CONT", machine.pidOf("node-" + node));
             case CUT_OUTWARDS, CUT_INWARDS, CUT_BOTH_WAYS -> machine.runAsRoot("/usr/sbin/nft", "delete table ip cut");
         }
-        Await.until("all nodes are up", () -> machine.tryLazuli("status" + endpoint(other(node))).out().lines()
+        Await.until("all nodes are up", () -> status(other(node)).lines()
                 .filter(line -> line.matches("node-. +[0-9]+ +up .*")).count() == NODES.size());
     }
 
@@ -251,6 +268,10 @@ class DurableVolumeIT {
         return ApiJson.read(ApiJson.tree(machine.run("curl", "-fsS", "-m", "20", "--retry", "60", "--retry-delay", "1",
                 "--retry-all-errors", "http://127.0.0.1:10" + (askedNode - 1) + "80/api/v1/deployments/" + NAME
                         + "/volumes/web/0/data")), VolumeApi.Detail.class).volume();
+    }
+
+    private static String status(int askedNode) {
+        return machine.tryLazuli("status" + endpoint(askedNode)).out();
     }
 
     /** The first node's ports are shared by all. */

@@ -143,8 +143,8 @@ final class VolumePlanner {
     private String standbyOf(Unit unit) {
         Predicate<NodeId> isFree = node -> !fleet.drained().contains(node)
                 && unit.held().stream().noneMatch(entry -> entry.holder().equals(node));
-        Predicate<NodeId> takesUnit =
-                node -> isAvailable(node) && shortage(unit, unit.members(), node).isEmpty() && !lacksIdsThatOthersHave(unit, node);
+        Predicate<NodeId> takesUnit = node -> isAvailable(node) && shortage(unit, unit.members(), node).isEmpty()
+                && !lacksIdsThatOthersHave(unit, node);
         boolean isUrgent = awayVolume(unit).isPresent();
         Optional<NodeId> present = unit.held().stream().map(entry -> entry.record().protection().standby())
                 .filter(name -> !name.isEmpty()).map(NodeId::new).filter(isFree).findFirst();

@@ -46,7 +46,7 @@ final class VolumeKeepers implements InstanceVolumes, AutoCloseable {
 
     private final KeeperContext context;
     private final ActorSystem<?> system;
-    /** Each keeper takes at most two, and some to renew a lease. They are not virtual, because they spend their time in system calls. */
+    /** A keeper takes two, and more to renew a lease. They are not virtual, because they spend their time in system calls. */
     private final ExecutorService threads = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_THREAD_SECONDS, TimeUnit.SECONDS,
             new SynchronousQueue<>(), Thread.ofPlatform().daemon().name("volume-", 1).factory(),
             new ThreadPoolExecutor.DiscardPolicy());

@@ -118,7 +118,8 @@ final class FailoverPolicy {
         boolean absent = !now.present().contains(subject.holder()) || held.stream().anyMatch(one -> !one.home().lost().isEmpty());
         Optional<Outage> outage = track(subject, absent, now);
         List<Protection> protections = held.stream().map(Volume::protection).toList();
-        waiting |= (absent || outage.isPresent()) && protections.stream().allMatch(one -> one.leased() && !one.standby().isEmpty());
+        waiting |= (absent || outage.isPresent())
+                && protections.stream().allMatch(one -> one.leased() && !one.standby().isEmpty());
         // A holder that comes and goes, as behind a broken link, gets its lease back only once.
         boolean isDue = outage.filter(one -> (one.away || one.losses > 1)
                 && now.nanos() - one.sinceNanos >= waitOf(subject, protections, now).minus(FENCING_TIME).toNanos()).isPresent();
@@ -160,9 +161,11 @@ final class FailoverPolicy {
     }
 
     private Duration waitOf(Subject subject, List<Protection> protections, Moment now) {
-        long recent = protections.stream().mapToLong(one -> one.failovers().stream()
-                .filter(past -> Math.abs(now.epochMillis() - past.atMillis()) < backoffWindow.toMillis()).count()).max().orElse(0);
-        Duration usual = (protections.stream().allMatch(Protection::durable) ? DURABLE_WAIT : LOSSY_WAIT).multipliedBy(1L << recent);
+        Predicate<Protection.Failover> isRecent =
+                past -> Math.abs(now.epochMillis() - past.atMillis()) < backoffWindow.toMillis();
+        long recent = protections.stream().mapToLong(one -> one.failovers().stream().filter(isRecent).count()).max().orElse(0);
+        Duration usual =
+                (protections.stream().allMatch(Protection::durable) ? DURABLE_WAIT : LOSSY_WAIT).multipliedBy(1L << recent);
         boolean isExpectedBack = subject.announced() || !now.seen().contains(subject.holder());
         return isExpectedBack && usual.compareTo(ANNOUNCED_WAIT) < 0 ? ANNOUNCED_WAIT : usual;
     }

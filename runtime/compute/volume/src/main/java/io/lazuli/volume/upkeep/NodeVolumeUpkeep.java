@@ -108,7 +108,8 @@ public final class NodeVolumeUpkeep implements Service {
 
     private static List<Trouble> troubles(ServiceContext node) {
         List<VolumeHealth> volumes = survey(node).toList();
-        Map<String, String> flapping = volumes.isEmpty() ? Map.of() : Blocking.await(node.require(Hooks.FlappingNodes.class).find());
+        Map<String, String> flapping =
+                volumes.isEmpty() ? Map.of() : Blocking.await(node.require(Hooks.FlappingNodes.class).find());
         return volumes.stream().flatMap(one -> one.troubles(flapping).stream()).toList();
     }
 

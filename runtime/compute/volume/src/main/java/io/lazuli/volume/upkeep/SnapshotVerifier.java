@@ -61,7 +61,8 @@ final class SnapshotVerifier {
     private void verify(Volume volume) {
         Snapshot newest = volume.newest().orElseThrow();
         // The packs of a young head may be collected before they are read. Only the newest snapshot can clear a damage.
-        boolean mayGo = clock.epochMillis() - newest.atMillis() < SHORT_INTERVAL.toMillis() && volume.history().damage().isEmpty();
+        boolean mayGo = clock.epochMillis() - newest.atMillis() < SHORT_INTERVAL.toMillis()
+                && volume.history().damage().isEmpty();
         SnapshotRoot root = (mayGo ? volume.newestKept().orElse(newest) : newest).root();
         Duration pause = SHORT_INTERVAL;
         Set<String> failedPacks = ConcurrentHashMap.newKeySet();
