@@ -173,9 +173,10 @@ class DurableVolumeIT {
 
     @Test
     @Order(6)
-    void aDrainFailsNoWriteAndABackupHasAllThatWasAnswered() throws IOException {
+    void anUpdateAndADrainFailNoWriteAndABackupHasAllThatWasAnswered() throws IOException {
         int node = awaitReady();
         ask("progress");
+        machine.lazuli("set " + NAME + " web.NEWS=second");
         machine.lazuli("node drain node-" + node);
         assertEquals(Set.of("row", "push"), Set.copyOf(ask("progress").get("outcomes").propertyStream().map(Map.Entry::getKey)
                 .toList()));

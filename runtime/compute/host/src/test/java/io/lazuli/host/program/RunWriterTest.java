@@ -9,6 +9,7 @@ import io.lazuli.host.volume.VolumeWriter;
 import io.lazuli.kernel.Clock;
 import io.lazuli.testsupport.Area;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -120,6 +121,21 @@ class RunWriterTest {
         assertTrue(areAllStopped());
         writer.followLease(OptionalLong::empty);
         await(() -> !RunProcesses.isStopped(group.pid()));
+    }
+
+    @Test
+    void aRunWithACgroupIsFrozenByItsFreezer() throws Exception {
+        start(RunWriter.MAX_PAUSE, "echo; exec sleep 600");
+        Path freezer = Files.writeString(directory.resolve("cgroup.freeze"), "0\n");
+        try (PauseWatcher watcher = new PauseWatcher(node.takeMark(), Optional.of(freezer), RunWriter.MAX_PAUSE)) {
+            watcher.lease(OptionalLong.of(Clock.system().nanos() + Duration.ofMillis(300).toNanos()));
+            await(() -> Files.readString(freezer).equals("1\n"));
+            watcher.freeze();
+            watcher.resume();
+            await(() -> Files.readString(freezer).equals("1\n"));
+            watcher.lease(OptionalLong.empty());
+            assertEquals("0\n", Files.readString(freezer));
+        }
     }
 
     private void leaseFor(Duration time) throws IOException {
