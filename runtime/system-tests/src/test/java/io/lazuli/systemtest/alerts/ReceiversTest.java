@@ -82,9 +82,11 @@ class ReceiversTest {
             webhook.answerWith(500);
             assertRefused(cloud.run("alert", "test"), "not all receivers");
             assertEquals(List.of("note: the receiver json-1 fails: it answers with the status 500"), findings(cloud));
+            awaitFailingReceiversMetric(cloud, 1);
             webhook.answerWith(204);
             cloud.command("alert", "test", "json-1");
             assertEquals(List.of(), findings(cloud));
+            awaitFailingReceiversMetric(cloud, 0);
 
             Await.until("the receiver is audited", () -> cloud.command("audit", "--json").text().contains("adds json-1"));
             cloud.command(PASSPHRASE, "backup", files.toString());
@@ -98,6 +100,11 @@ class ReceiversTest {
             }
             assertFalse(Stream.of(AlertWebhook.KEY, secret).anyMatch(text -> shown.indexOf(text) >= 0));
         }
+    }
+
+    private static void awaitFailingReceiversMetric(TestCloud cloud, double count) {
+        String series = "lazuli_alerts_failing_receivers " + count;
+        Await.until(series, () -> cloud.http("node-1", "GET", "/metrics", "").body().lines().anyMatch(series::equals));
     }
 
     @Test

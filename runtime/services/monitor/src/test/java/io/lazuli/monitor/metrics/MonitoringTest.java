@@ -151,8 +151,9 @@ class MonitoringTest {
                         "queue_messages{account='devstoreaccount1',queue='long'} 3.0",
                         "queue_messages{account='other',queue='other'} 1.0", "raft_leader{group='0'} 1.0");
                 // The other metrics come from services of their own, and are tested there.
-                Pattern.compile("lazuli_(?!admin_|audit_|certificate_|database|identity_|master_key|secrets|stray_|troubles"
-                                + "|backup_|builds_|placement_|port_|lost_blobs|network_|report_|volume_|webdav_|workflow)\\w+")
+                Pattern.compile("lazuli_(?!admin_|alerts_|audit_|certificate_|database|identity_|master_key|secrets|stray_"
+                                + "|backup_|builds_|placement_|port_|lost_blobs|network_|report_|troubles|volume_|webdav_"
+                                + "|workflow)\\w+")
                         .matcher(named).results()
                         .forEach(metric -> assertTrue(
                                 Pattern.compile("(?m)^" + metric.group() + "[ {]").matcher(text).find(), metric::group));
