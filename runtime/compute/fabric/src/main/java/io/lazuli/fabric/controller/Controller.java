@@ -198,7 +198,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     record RemovalConfirmed(String name, Optional<DeploymentState> state) implements Command {}
 
     /** @param state empty if the directory did not answer */
-    record DrainStored(Optional<DirectoryState> state, ActorRef<ControllerReply> replyTo) implements Command {}
+    record DrainStored(long sequence, Optional<DirectoryState> state, ActorRef<ControllerReply> replyTo) implements Command {}
 
     private record Reported(NodeReport report) implements Command {}
 

@@ -66,6 +66,13 @@ public record DirectoryState(long epoch, long registrations, Map<String, Entry> 
         };
     }
 
+    /** Returns the state with the newer names. Between two registrations, names can only be forgotten. */
+    DirectoryState orNewer(DirectoryState other) {
+        boolean otherIsNewer = other.registrations == registrations
+                ? other.entries.size() < entries.size() : other.registrations > registrations;
+        return otherIsNewer ? other : this;
+    }
+
     private static Optional<Refused> refused(FabricErrorCode code, String message) {
         return Optional.of(new Refused(code, message));
     }

@@ -50,6 +50,7 @@ final class Names {
     private final Set<String> forgetting = new HashSet<>();
     /** The registrations of names that nobody deploys any more and that are only to be forgotten yet. */
     private final Map<String, Long> ending = new HashMap<>();
+    /** Pekko pipes the answers to asks through a thread pool, so they can overtake each other. */
     private DirectoryState remembered = DirectoryState.empty();
 
     /** @param checkAbsence asks the entity of a name; {@link #onAbsenceChecked} follows with the registration that is passed */
@@ -161,9 +162,9 @@ final class Names {
     }
 
     void onRegistered(NameRegistered registered) {
-        remembered = registered.state();
+        remembered = remembered.orNewer(registered.state());
         ending.remove(registered.request().name());
-        Entry entry = remembered.entries().get(registered.request().name());
+        Entry entry = registered.state().entries().get(registered.request().name());
         registered.request().replyTo().tell(new Registered(entry.registration()));
     }
 
@@ -214,7 +215,7 @@ final class Names {
     }
 
     void onForgotten(NameForgotten forgotten) {
-        remembered = forgotten.state();
+        remembered = remembered.orNewer(forgotten.state());
         forgetting.remove(forgotten.name());
         if (!remembered.entries().containsKey(forgotten.name())) {
             fleet.forget(forgotten.name());

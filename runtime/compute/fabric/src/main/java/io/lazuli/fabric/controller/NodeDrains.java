@@ -18,6 +18,9 @@ final class NodeDrains {
     private final Duration askTimeout;
     private final Fleet fleet;
     private final ActorRef<Directory.Command> directory;
+    private long askedSequence;
+    /** The directory answers in order, but Pekko pipes the answers through a thread pool, where they can overtake each other. */
+    private long appliedSequence;
 
     NodeDrains(ActorContext<Command> context, Duration askTimeout, Fleet fleet, ActorRef<Directory.Command> directory) {
         this.context = context;
@@ -31,15 +34,19 @@ final class NodeDrains {
             request.replyTo().tell(new Refused(FabricErrorCode.NODE_NEEDED,
                     "no other node can take the instances of " + request.node().value() + "; start or resume one first"));
         } else {
+            long sequence = ++askedSequence;
             context.ask(
                     DirectoryState.class, directory, askTimeout,
                     replyTo -> new Directory.SetDrained(request.node(), request.drained(), replyTo),
-                    (state, failure) -> new DrainStored(Optional.ofNullable(state), request.replyTo()));
+                    (state, failure) -> new DrainStored(sequence, Optional.ofNullable(state), request.replyTo()));
         }
     }
 
     void onDrainStored(DrainStored stored) {
-        stored.state().ifPresent(state -> fleet.drained(state.drainedNodes()));
+        if (stored.state().isPresent() && stored.sequence() > appliedSequence) {
+            appliedSequence = stored.sequence();
+            fleet.drained(stored.state().get().drainedNodes());
+        }
         stored.replyTo().tell(stored.state().isPresent() ? new Acknowledged()
                 : new Refused(FabricErrorCode.UNAVAILABLE, "the fabric controller cannot store that at this moment; try again"));
     }

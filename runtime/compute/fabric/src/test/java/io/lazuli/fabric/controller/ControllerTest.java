@@ -98,6 +98,27 @@ class ControllerTest {
     }
 
     @Test
+    void aLateAnswerOfTheDirectoryLosesNoNameThatWasRegisteredSince() {
+        members(agent(1));
+        long registration = registered("words", DIGEST).registration();
+        controller.tell(new Controller.NameForgotten(new DirectoryState(1, registration - 1, Map.of()), "words"));
+        change("words", new DeploymentRequest.Deploy("first", DIGEST, List.of(role("counter", 1))));
+        awaitInstances("words/counter/0 node-1 READY");
+    }
+
+    @Test
+    void aLateAnswerOfTheDirectoryUndoesNoDrain() {
+        members(agent(1), agent(2));
+        fish(2, assign -> true);
+        controller.tell(new Controller.SetDrained(node(1), true, client.getRef()));
+        client.expectMessageClass(ControllerReply.Acknowledged.class, PATIENCE);
+        controller.tell(new Controller.DrainStored(0, Optional.of(DirectoryState.empty()), client.getRef()));
+        client.expectMessageClass(ControllerReply.Acknowledged.class, PATIENCE);
+        deploy("words", 2);
+        awaitInstances("words/counter/0 node-2 READY", "words/counter/1 node-2 READY");
+    }
+
+    @Test
     void aResyncCarriesTheCatalogOnlyToAnAgentThatLacksIt() {
         TestProbe<NodeAgentProtocol.Command> agent = kit.createTestProbe();
         agents.put(1, agent.ref());

@@ -42,6 +42,16 @@ class DirectoryStateTest {
     }
 
     @Test
+    void theNewerOfTwoStatesWinsInEitherOrder() {
+        DirectoryState forgotten = one.apply(new DirectoryEvent.NameForgotten("words", 1));
+        DirectoryState again = forgotten.apply(new NameRegistered("words", DIGEST, 2, 2_000));
+        assertEquals(forgotten, one.orNewer(forgotten));
+        assertEquals(forgotten, forgotten.orNewer(one));
+        assertEquals(again, forgotten.orNewer(again));
+        assertEquals(again, again.orNewer(forgotten));
+    }
+
+    @Test
     void theNumberOfNamesIsLimited() {
         DirectoryState full = one.apply(new NameRegistered("other", DIGEST, 2, 1_000));
         assertEquals(FabricErrorCode.TOO_MANY_DEPLOYMENTS, refusal(full, "third", DIGEST, Phase.ABSENT, 2_000).orElseThrow().code());
