@@ -35,10 +35,13 @@ final class InstanceWait {
     /** Takes or keeps a slot. Returns the refusal if the request may not wait. */
     Optional<Page> await(ServedRole role, int bufferedBytes, long waitedNanos, long nowNanos) {
         reachesReadyInstance = !role.ready().isEmpty();
+        if (loop.stoppingQuickly()) {
+            return Optional.of(Pages.STOPPED);
+        }
         if (role.demand() != null) {
             return holdOrRefuse(role, bufferedBytes, waitedNanos, nowNanos);
         }
-        long limitNanos = loop.stoppingQuickly() ? 0 : role.waitNanos(loop.times.instanceWaitNanos(), nowNanos);
+        long limitNanos = role.waitNanos(loop.times.instanceWaitNanos(), nowNanos);
         if (waitedNanos >= limitNanos || (slot != Slot.PERMIT && !shared.waitingRequests.tryAcquire())) {
             return Optional.of(shared.pages.unavailable(role));
         }
@@ -71,7 +74,7 @@ final class InstanceWait {
         if (!shared.majority && !role.expectsInstance()) {
             return Optional.of(HoldRefusal.NO_MAJORITY);
         }
-        long limitNanos = loop.stoppingQuickly() ? 0 : role.holdNanos(shared.settings.hold().timeoutNanos(), nowNanos);
+        long limitNanos = role.holdNanos(shared.settings.hold().timeoutNanos(), nowNanos);
         return waitedNanos < limitNanos ? Optional.empty() : Optional.of(HoldRefusal.TIMEOUT);
     }
 
@@ -102,7 +105,7 @@ final class InstanceWait {
 
     boolean mayStayHeld(ServedRole role, long waitedNanos, long nowNanos) {
         reachesReadyInstance = !role.ready().isEmpty();
-        return hold.isFor(role.demand()) && holdRefusal(role, waitedNanos, nowNanos).isEmpty();
+        return !loop.stoppingQuickly() && hold.isFor(role.demand()) && holdRefusal(role, waitedNanos, nowNanos).isEmpty();
     }
 
     /** Counts more bytes of the body. Returns the refusal if a held request has no capacity for them. */

@@ -142,6 +142,15 @@ class HoldingTest extends GatewayFixture {
     }
 
     @OverProtocols
+    void aGatewayThatStopsNamesItselfAsTheCauseAndCountsNoTimeout() throws Exception {
+        startAtZero("");
+        Wire client = held("/");
+        await(gateway.stop(true));
+        assertTrue(client.expect(503).contains("This gateway has stopped"));
+        assertEquals(Map.of(), shop().refused());
+    }
+
+    @OverProtocols
     void oneRoleLeavesRoomForOthersAndAClientThatGivesUpFreesItsPlace() throws Exception {
         startAtZero("hold.max-requests = 4");
         Wire impatient = held("/");
