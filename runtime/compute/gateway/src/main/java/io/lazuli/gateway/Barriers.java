@@ -13,10 +13,13 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /**
- * Asks the nodes of durable instances whether their writes are stored. All answers of one instance share its barriers, of which
- * one is under way at a time unless it is late. Thread-safe; no method blocks.
+ * Asks the nodes of durable instances whether their writes are stored. All answers of one instance share its barriers.
+ * Thread-safe; no method blocks.
+ *
+ * <p>Barriers are pipelined. One that waited for the reply to the last would reach the node just after its next snapshot began.
  */
 public final class Barriers {
 
@@ -24,6 +27,10 @@ public final class Barriers {
     static final Duration TIMEOUT = Duration.ofSeconds(30);
     /** So long after a failure that no confirmation has followed, further writes are refused. An election takes less. */
     static final Duration STALL_AFTER = Duration.ofSeconds(5);
+    /** While a barrier is under way, answers gather for this time before they get the next one. */
+    static final long BATCH_MILLIS = 4;
+    /** Of one run. Further answers wait for a reply, or for {@link #RESEND_AFTER}. */
+    static final int MAX_UNDER_WAY = 16;
     /** A request or its reply may be lost. */
     private static final Duration RESEND_AFTER = Duration.ofSeconds(2);
 
@@ -43,12 +50,22 @@ public final class Barriers {
         final NavigableMap<Long, Batch> batches = new TreeMap<>();
         long sends;
         long sentNanos;
-        boolean awaitsReply;
+        /** The highest number of a send that has its reply. */
+        long replied;
         OptionalLong failedNanos = OptionalLong.empty();
         long unconfirmedSinceNanos;
 
         Pending(long nowNanos) {
             unconfirmedSinceNanos = nowNanos;
+        }
+
+        boolean awaitsReply() {
+            return replied < sends;
+        }
+
+        /** After a failure only {@link Barriers#retry} sends, so that new answers do not hurry the node's attempts. */
+        boolean maySendNextBatch() {
+            return batches.containsKey(sends + 1) && sends - replied < MAX_UNDER_WAY && failedNanos.isEmpty();
         }
     }
 
@@ -65,20 +82,38 @@ public final class Barriers {
         sender = other;
     }
 
-    /** Completes with whether all that the run wrote before this call is stored. False means that this is not known. */
-    CompletionStage<Boolean> request(Barrier barrier) {
+    /**
+     * Completes with whether all that the run wrote before this call is stored. False means that this is not known.
+     *
+     * @param batchTimer runs a task after {@link #BATCH_MILLIS}
+     */
+    CompletionStage<Boolean> request(Barrier barrier, Executor batchTimer) {
         List<Runnable> effects = new ArrayList<>();
         Batch batch;
         synchronized (this) {
             long nowNanos = clock.nanos();
             Pending run = pending.computeIfAbsent(barrier, any -> new Pending(nowNanos));
-            batch = run.batches.computeIfAbsent(run.sends + 1, any -> new Batch(new CompletableFuture<>(), nowNanos));
+            long number = run.sends + 1;
+            boolean beginsBatch = !run.batches.containsKey(number);
+            batch = run.batches.computeIfAbsent(number, any -> new Batch(new CompletableFuture<>(), nowNanos));
             if (run.sends == 0) {
                 send(barrier, run, effects);
+            } else if (beginsBatch) {
+                effects.add(() -> batchTimer.execute(() -> onBatchTimer(barrier, run)));
             }
         }
         effects.forEach(Runnable::run);
         return batch.stored();
+    }
+
+    private void onBatchTimer(Barrier barrier, Pending run) {
+        List<Runnable> effects = new ArrayList<>();
+        synchronized (this) {
+            if (pending.get(barrier) == run && run.maySendNextBatch()) {
+                send(barrier, run, effects);
+            }
+        }
+        effects.forEach(Runnable::run);
     }
 
     /** Whether a request would only end with an unknown outcome. Barriers are then repeated until one is confirmed. */
@@ -93,7 +128,7 @@ public final class Barriers {
         }
         if (gate.stalled()) {
             // The node's own retries back off for longer.
-            request(gate.barrier());
+            request(gate.barrier(), Runnable::run);
         }
         return gate.stalled();
     }
@@ -106,7 +141,7 @@ public final class Barriers {
             pending.forEach((barrier, run) -> {
                 run.batches.values().removeIf(batch -> nowNanos - batch.sinceNanos() >= TIMEOUT.toNanos()
                         && effects.add(() -> batch.stored().complete(false)));
-                if (!run.awaitsReply || nowNanos - run.sentNanos >= RESEND_AFTER.toNanos()) {
+                if (!run.awaitsReply() || nowNanos - run.sentNanos >= RESEND_AFTER.toNanos()) {
                     send(barrier, run, effects);
                 }
             });
@@ -117,7 +152,6 @@ public final class Barriers {
     private void send(Barrier barrier, Pending run, List<Runnable> effects) {
         long number = ++run.sends;
         run.sentNanos = clock.nanos();
-        run.awaitsReply = true;
         effects.add(() -> sender.send(barrier, TIMEOUT).whenComplete(
                 (outcome, timeout) -> onReply(barrier, run, number, timeout == null ? outcome : Barrier.Outcome.FAILED)));
     }
@@ -128,7 +162,7 @@ public final class Barriers {
             if (pending.get(barrier) != run) {
                 return;
             }
-            run.awaitsReply &= number != run.sends;
+            run.replied = Math.max(run.replied, number);
             if (outcome == Barrier.Outcome.FAILED) {
                 run.failedNanos = OptionalLong.of(run.failedNanos.orElse(clock.nanos()));
                 return;
@@ -141,7 +175,7 @@ public final class Barriers {
             run.unconfirmedSinceNanos = clock.nanos();
             if (run.batches.isEmpty()) {
                 pending.remove(barrier);
-            } else if (!run.awaitsReply) {
+            } else if (!run.awaitsReply() || run.maySendNextBatch()) {
                 send(barrier, run, effects);
             }
         }

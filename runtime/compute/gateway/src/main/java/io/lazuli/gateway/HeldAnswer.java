@@ -108,7 +108,8 @@ final class HeldAnswer {
         if (state != State.AWAITING_BARRIER && !held.isEmpty()) {
             state = State.AWAITING_BARRIER;
             int covered = held.size();
-            loop.shared.barriers.request(barrier).thenAccept(stored -> loop.execute(() -> onBarrier(stored, covered)));
+            loop.shared.barriers.request(barrier, task -> loop.schedule(task, Barriers.BATCH_MILLIS))
+                    .thenAccept(stored -> loop.execute(() -> onBarrier(stored, covered)));
         }
     }
 

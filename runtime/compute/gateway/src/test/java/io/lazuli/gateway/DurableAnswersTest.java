@@ -138,24 +138,23 @@ class DurableAnswersTest extends GatewayFixture {
     }
 
     @OverHttp1("each answer has a connection of its own")
-    void answersThatArriveDuringABarrierShareTheNext() throws Exception {
+    void anAnswerThatArrivesDuringABarrierGetsTheNextWithoutWaitingForIt() throws Exception {
         startWith(Durability.WRITES);
         List<Wire> clients = new ArrayList<>();
         List<Wire> instances = new ArrayList<>();
-        for (int count = 0; count < 3; count++) {
+        for (int count = 0; count < 2; count++) {
             clients.add(client().request(WRITE));
             instances.add(first.asked());
         }
         instances.getFirst().ok("0");
         CompletableFuture<Barrier.Outcome> barrier = nextBarrier();
         instances.get(1).ok("1");
-        instances.get(2).ok("2");
-        settle();
+        CompletableFuture<Barrier.Outcome> next = nextBarrier();
         barrier.complete(Barrier.Outcome.STORED);
         assertEquals("0", clients.getFirst().expect(200));
         assertHeld(clients.get(1));
-        nextBarrier().complete(Barrier.Outcome.STORED);
-        assertEquals("12", clients.get(1).expect(200) + clients.get(2).expect(200));
+        next.complete(Barrier.Outcome.STORED);
+        assertEquals("1", clients.get(1).expect(200));
         assertEquals(2, named.size());
     }
 
