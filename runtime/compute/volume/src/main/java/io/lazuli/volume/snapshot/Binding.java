@@ -11,8 +11,9 @@ import java.util.Map;
  * The snapshot whose packs hold the contents that a tree's files refer to.
  *
  * @param listings the chunks of its directories, by their unplaced form
+ * @param footprints empty unless the snapshot is a head
  */
-record Binding(SnapshotRoot root, Manifest manifest, Map<Chunk, Chunk> listings) {
+record Binding(SnapshotRoot root, Manifest manifest, Map<Chunk, Chunk> listings, FileFootprints footprints) {
 
     /** Gives each file the content that the snapshot has at its path. A file stays trusted only if that is what it had. */
     static Binding bind(LiveTree tree, SnapshotRoot root, Manifest manifest, LocalPacks local) throws IOException {
@@ -21,7 +22,7 @@ record Binding(SnapshotRoot root, Manifest manifest, Map<Chunk, Chunk> listings)
         Map<Chunk, Chunk> listings = new HashMap<>();
         bind(TreeWriter.noting(new PageCache(manifest.packs(), local), listings), manifest.top(), tree.top, 0);
         files.stream().filter(file -> !file.isDone).forEach(Binding::forgetContent);
-        return new Binding(root, manifest, listings);
+        return new Binding(root, manifest, listings, new FileFootprints());
     }
 
     static void bindToNothing(LiveTree tree) {

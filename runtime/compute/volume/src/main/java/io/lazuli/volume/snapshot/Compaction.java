@@ -26,12 +26,13 @@ record Compaction(Set<Integer> packs, long creditBytes) {
 
     /**
      * As {@link #plan}, for a snapshot that answers wait for. Most of its small packs die by themselves, as those of a log do. So
-     * it saves up, and compacts only when the packs have become many or its credit is full.
+     * it saves up, and compacts only when the packs have become many or its credit is full. A full credit goes to sparse packs
+     * alone.
      */
     static Compaction planForHead(Manifest base, long newBytes, int packBytes) {
         long creditBytes = base.creditBytes() + newBytes + ALLOWANCE_BYTES;
         return creditBytes < packBytes && countTinyPacks(base, packBytes) <= MAX_TINY_PACKS
-                ? new Compaction(Set.of(), creditBytes) : plan(base, newBytes, packBytes);
+                ? new Compaction(Set.of(), creditBytes) : plan(base, newBytes, packBytes, MAX_TINY_PACKS);
     }
 
     private static long countTinyPacks(Manifest base, int packBytes) {
@@ -39,11 +40,15 @@ record Compaction(Set<Integer> packs, long creditBytes) {
     }
 
     static Compaction plan(Manifest base, long newBytes, int packBytes) {
+        return plan(base, newBytes, packBytes, TOLERATED_TINY_PACKS);
+    }
+
+    private static Compaction plan(Manifest base, long newBytes, int packBytes, int toleratedTinyPacks) {
         int tinyBytes = packBytes / TINY_DIVISOR;
         long tinyPacks = countTinyPacks(base, packBytes);
         List<Pack> candidates = base.packs().values().stream()
                 .filter(pack -> pack.liveBytes() < pack.lengthBytes() / SPARSE_DIVISOR
-                        || (tinyPacks > TOLERATED_TINY_PACKS && pack.lengthBytes() < tinyBytes))
+                        || (tinyPacks > toleratedTinyPacks && pack.lengthBytes() < tinyBytes))
                 .sorted(Comparator.comparingDouble(pack -> (double) pack.liveBytes() / (pack.lengthBytes() + tinyBytes)))
                 .limit(MAX_PACKS).toList();
         long earnedBytes = newBytes + ALLOWANCE_BYTES;

@@ -177,9 +177,11 @@ final class DirectoryCapture implements AutoCloseable {
                 : isHead ? Compaction.planForHead(base.get().manifest(), packs.writtenBytes(), index.tuning.packBytes())
                 : Compaction.plan(base.get().manifest(), packs.writtenBytes(), index.tuning.packBytes());
         TreeWriter.Written written = new TreeWriter(packs, tree.spool, base.map(Binding::listings).orElse(Map.of()),
-                compaction.packs(), new PageCache(basePacks(), this::readCompacted)).write(tree.top);
+                base.map(Binding::footprints).orElseGet(FileFootprints::new), compaction.packs(),
+                new PageCache(basePacks(), this::readCompacted)).write(tree.top);
         PackWriter.Stored stored = packs.finish(written, compaction.creditBytes());
-        return new Binding(stored.root(), stored.manifest(), written.listings());
+        return new Binding(stored.root(), stored.manifest(), written.listings(),
+                isHead ? written.footprints() : new FileFootprints());
     }
 
     /** The files may have changed since the instant, so the blocks come from the store. */

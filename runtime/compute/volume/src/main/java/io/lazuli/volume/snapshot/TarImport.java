@@ -79,7 +79,7 @@ public final class TarImport {
                 tree.load(TreeWriter.noting(writer, listings), manifest.get().top(), tree.top, 0, new HashMap<>());
             }
             tree.addAll();
-            TreeWriter.Written written = new TreeWriter(writer, spool, listings, Set.of(), writer).write(tree.top);
+            TreeWriter.Written written = new TreeWriter(writer, spool, listings).write(tree.top);
             tree.checkSize(written.lengthBytes());
             return writer.finish(written, 0).root();
         } catch (Limits.ExceededException e) {

@@ -12,14 +12,16 @@ final class TreeWriter {
 
     /** @param listings the chunks of all directories, by their unplaced form */
     record Written(StoredEntry top, long entries, long lengthBytes, Map<Integer, Long> liveBytes, Map<Chunk, Chunk> listings,
-            boolean hasOwners, boolean hasAttributes) {}
+            FileFootprints footprints, boolean hasOwners, boolean hasAttributes) {}
 
     private final PackWriter packs;
     private final AttributeSpool spool;
     private final Map<Chunk, Chunk> baseListings;
+    private final FileFootprints baseFootprints;
     private final Set<Integer> compacted;
     private final Chunk.Source compactedBlocks;
     private final Map<Chunk, Chunk> listings = new HashMap<>();
+    private final FileFootprints footprints = new FileFootprints();
     private final Map<Integer, Long> liveBytes = new HashMap<>();
     private final Map<Inode, Long> linkGroups = new HashMap<>();
     private long entries;
@@ -28,11 +30,16 @@ final class TreeWriter {
     private long attributesBytes;
 
     /** @param packs null for a dry run */
-    TreeWriter(PackWriter packs, AttributeSpool spool, Map<Chunk, Chunk> baseListings, Set<Integer> compacted,
-            Chunk.Source compactedBlocks) {
+    TreeWriter(PackWriter packs, AttributeSpool spool, Map<Chunk, Chunk> baseListings) {
+        this(packs, spool, baseListings, new FileFootprints(), Set.of(), packs);
+    }
+
+    TreeWriter(PackWriter packs, AttributeSpool spool, Map<Chunk, Chunk> baseListings, FileFootprints baseFootprints,
+            Set<Integer> compacted, Chunk.Source compactedBlocks) {
         this.packs = packs;
         this.spool = spool;
         this.baseListings = baseListings;
+        this.baseFootprints = baseFootprints;
         this.compacted = compacted;
         this.compactedBlocks = compactedBlocks;
     }
@@ -42,7 +49,7 @@ final class TreeWriter {
             throws IOException {
         return top.mode == base.top().mode() && top.mtimeNanos == base.top().mtimeNanos() && top.owner.equals(base.top().owner())
                 && top.attributes.matches(base.top().attributes()) && Objects.equals(base.top().content(),
-                        new TreeWriter(null, spool, baseListings, Set.of(), null).write(top).top().content());
+                        new TreeWriter(null, spool, baseListings).write(top).top().content());
     }
 
     /** A source that notes the listings which are read through it, as those of a base. */
@@ -55,7 +62,7 @@ final class TreeWriter {
 
     Written write(Directory top) throws IOException {
         StoredEntry entry = write(Names.NONE, top, 0, 0);
-        return new Written(entry, entries, lengthBytes, liveBytes, listings, hasOwners, attributesBytes > 0);
+        return new Written(entry, entries, lengthBytes, liveBytes, listings, footprints, hasOwners, attributesBytes > 0);
     }
 
     private StoredEntry write(byte[] name, Inode inode, long parentHash, int depth) throws IOException {
@@ -75,7 +82,7 @@ final class TreeWriter {
             }
             lengthBytes += inode.lengthBytes;
             Limits.checkLength(lengthBytes);
-            inode.content = keep(inode.content);
+            keepContent(inode);
         }
         return new StoredEntry(name, inode.mode, inode.owner, inode.mtimeNanos, linkGroup, inode.lengthBytes, inode.content,
                 inode.target, attributesOf(inode));
@@ -111,30 +118,42 @@ final class TreeWriter {
             if (chunk == null || compacted.contains(chunk.pack())) {
                 chunk = packs == null ? unplaced : packs.trees().write(unplaced, bytes, offset);
             }
-            listings.put(unplaced, count(chunk));
+            listings.put(unplaced, count(chunk, liveBytes));
         }
         return chunk;
     }
 
-    private Chunk keep(Chunk map) throws IOException {
-        if (map == null || packs == null) {
-            return map;
+    private void keepContent(Inode file) throws IOException {
+        if (file.content == null || packs == null) {
+            return;
+        }
+        Map<Integer, Long> footprint = baseFootprints.find(file.content, compacted).orElseGet(HashMap::new);
+        if (footprint.isEmpty()) {
+            file.content = keep(file.content, footprint);
+        }
+        footprints.add(file.content, file.lengthBytes, footprint);
+        footprint.forEach((pack, bytes) -> liveBytes.merge(pack, bytes, Long::sum));
+    }
+
+    private Chunk keep(Chunk map, Map<Integer, Long> footprint) throws IOException {
+        if (map == null) {
+            return null;
         }
         boolean moves = compacted.contains(map.pack());
         if (map.level() == 0) {
-            return count(moves ? packs.blocks().write(map, compactedBlocks.read(map), 0) : map);
+            return count(moves ? packs.blocks().write(map, compactedBlocks.read(map), 0) : map, footprint);
         }
         Chunk[] children = BlockMaps.children(packs, map, map.level());
         for (int i = 0; i < children.length; i++) {
-            Chunk kept = keep(children[i]);
+            Chunk kept = keep(children[i], footprint);
             moves |= !Objects.equals(kept, children[i]);
             children[i] = kept;
         }
-        return count(moves ? BlockMaps.write(packs.trees(), children, map.level()) : map);
+        return count(moves ? BlockMaps.write(packs.trees(), children, map.level()) : map, footprint);
     }
 
-    private Chunk count(Chunk chunk) {
-        liveBytes.merge(chunk.pack(), (long) chunk.lengthBytes(), Long::sum);
+    private static Chunk count(Chunk chunk, Map<Integer, Long> bytesByPack) {
+        bytesByPack.merge(chunk.pack(), (long) chunk.lengthBytes(), Long::sum);
         return chunk;
     }
 }

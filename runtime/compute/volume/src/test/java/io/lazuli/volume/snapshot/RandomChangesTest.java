@@ -8,12 +8,15 @@ import io.lazuli.fabric.volume.SnapshotRoot;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import io.lazuli.volume.snapshot.linux.Libc;
+import io.lazuli.volume.snapshot.linux.Modes;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +70,56 @@ class RandomChangesTest extends VolumeFixture {
         }
         reader().verify();
         assertTrue(reader().packs().size() < 80 + 4 * base.orElseThrow().lengthBytes() / SMALL.packBytes());
+    }
+
+    @Test
+    void headsCountTheBytesOfLargeFilesAsAWalkDoesThroughChangesAndCompactions() throws IOException {
+        takesHeads = true;
+        reopen(new Tuning(512 << 10, 16 << 20, 1 << 30, -1, true, false));
+        for (int round = 0; round < 5 * ROUNDS; round++) {
+            Path file = writeFile("large/" + random.nextInt(8), FileFootprints.MIN_BYTES_PER_COUNT + random.nextInt(500_000));
+            if (random.nextBoolean()) {
+                Files.move(file, file.resolveSibling("moved-" + random.nextInt(3)), StandardCopyOption.REPLACE_EXISTING);
+            }
+            Manifest manifest = Manifest.read(packs, capture());
+            collectGarbage();
+            Chunk.Source source = new PageCache(
+                    manifest.packs(), (pack, offset, lengthBytes) -> packs.read(pack.name(), offset, lengthBytes));
+            Map<Integer, Integer> walked = new HashMap<>();
+            countChunks(chunk -> {
+                walked.merge(chunk.pack(), chunk.lengthBytes(), Integer::sum);
+                return source.read(chunk);
+            }, manifest.top());
+            manifest.packs().forEach((number, pack) -> assertEquals(walked.getOrDefault(number, 0), pack.liveBytes()));
+        }
+        assertRoundTrip();
+    }
+
+    private static void countChunks(Chunk.Source counting, StoredEntry entry) throws IOException {
+        if (entry.type() == Modes.FILE) {
+            BlockMaps.visit(counting, entry.content(), 0, entry.lengthBytes(), (position, block) -> counting.read(block));
+            return;
+        }
+        Listing listing = Listing.of(counting, entry, 0);
+        for (StoredEntry child = listing.next(); child != null; child = listing.next()) {
+            countChunks(counting, child);
+        }
+    }
+
+    @Test
+    void headsDoNotStoreALogAgainThatDiesByItself() throws IOException {
+        takesHeads = true;
+        int writeBytes = BlockMaps.BLOCK_BYTES;
+        try (RandomAccessFile log = new RandomAccessFile(data.resolve("log").toFile(), "rw")) {
+            for (int round = 0; round < 200; round++) {
+                log.seek((long) writeBytes * (round % 30));
+                log.write(Trees.bytes(random, writeBytes));
+                long before = packs.putBytes.get();
+                capture();
+                assertTrue(packs.putBytes.get() - before < 3 * writeBytes);
+            }
+        }
+        assertRoundTrip();
     }
 
     @Test
