@@ -27,9 +27,9 @@ public final class Barriers {
     static final Duration TIMEOUT = Duration.ofSeconds(30);
     /** So long after a failure that no confirmation has followed, further writes are refused. An election takes less. */
     static final Duration STALL_AFTER = Duration.ofSeconds(5);
-    /** While a barrier is under way, answers gather for this time before they get the next one. */
+    /** While a barrier is under way, new answers share the next one. It is sent after this time, or at a reply. */
     static final long BATCH_MILLIS = 4;
-    /** Of one run. Further answers wait for a reply, or for {@link #RESEND_AFTER}. */
+    /** So many barriers of one run may await their reply. Further answers wait for a reply, or for {@link #RESEND_AFTER}. */
     static final int MAX_UNDER_WAY = 16;
     /** A request or its reply may be lost. */
     private static final Duration RESEND_AFTER = Duration.ofSeconds(2);
@@ -99,17 +99,18 @@ public final class Barriers {
             if (run.sends == 0) {
                 send(barrier, run, effects);
             } else if (beginsBatch) {
-                effects.add(() -> batchTimer.execute(() -> onBatchTimer(barrier, run)));
+                effects.add(() -> batchTimer.execute(() -> onBatchTimer(barrier, run, number)));
             }
         }
         effects.forEach(Runnable::run);
         return batch.stored();
     }
 
-    private void onBatchTimer(Barrier barrier, Pending run) {
+    /** A reply may have sent the batch already. */
+    private void onBatchTimer(Barrier barrier, Pending run, long number) {
         List<Runnable> effects = new ArrayList<>();
         synchronized (this) {
-            if (pending.get(barrier) == run && run.maySendNextBatch()) {
+            if (pending.get(barrier) == run && run.sends < number && run.maySendNextBatch()) {
                 send(barrier, run, effects);
             }
         }

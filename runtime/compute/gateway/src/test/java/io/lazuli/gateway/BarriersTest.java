@@ -73,6 +73,18 @@ class BarriersTest {
     }
 
     @Test
+    void theTimerOfABatchThatAReplyHasSentLeavesTheNextBatchOpen() {
+        request();
+        request();
+        sent.getFirst().complete(Outcome.STORED);
+        request();
+        timers.remove().run();
+        assertEquals(2, sent.size());
+        timers.remove().run();
+        assertEquals(3, sent.size());
+    }
+
+    @Test
     void beyondTheLimitAnswersWaitForAReply() {
         for (int count = 0; count < 3 * Barriers.MAX_UNDER_WAY; count++) {
             requestAndFireTimers();

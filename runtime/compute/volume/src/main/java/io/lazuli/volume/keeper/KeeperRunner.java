@@ -32,6 +32,8 @@ final class KeeperRunner {
 
     /** Of the requests in the mailbox and the callers that wait. */
     static final int MAX_PENDING_REQUESTS = 1_000;
+    /** They have a limit of their own, because each of a hundred gateways can send about 30 during a stall. */
+    static final int MAX_PENDING_BARRIERS = 4_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(KeeperRunner.class);
     /** So often the volumes are measured. */
@@ -66,6 +68,7 @@ final class KeeperRunner {
     private final VolumeKeeper keeper;
     private final Executor threads;
     private final AtomicInteger pendingRequests = new AtomicInteger();
+    private final AtomicInteger pendingBarriers = new AtomicInteger();
     /** The actor sets it too, because it may start before the constructor has ended. */
     private volatile ActorRef<Command> self;
     /** A pass takes them as late as it can, so that more answers share its snapshot. */
@@ -105,13 +108,13 @@ final class KeeperRunner {
 
     /** Completes {@code done} after a pass that has begun later. It is never refused, because the node's end waits for it. */
     void flush(CompletableFuture<Void> done) {
-        ask(new Flush(done), done);
+        ask(new Flush(done), done, pendingRequests);
     }
 
     /** Completes {@code reply} when the writes from before this call are stored, or that has failed. */
     void storeChanges(CompletableFuture<Reply> reply) {
         if (pendingRequests.get() < MAX_PENDING_REQUESTS) {
-            ask(new Backup(reply), reply);
+            ask(new Backup(reply), reply, pendingRequests);
         } else {
             reply.complete(Reply.failed("its node " + context.node() + " is busy with earlier requests; back up again later"));
         }
@@ -119,22 +122,22 @@ final class KeeperRunner {
 
     /** Completes {@code outcome} after a snapshot or a check that has begun later. */
     void confirm(Barrier barrier, CompletableFuture<Barrier.Outcome> outcome) {
-        if (pendingRequests.get() < MAX_PENDING_REQUESTS) {
-            ask(new Confirm(barrier, outcome), outcome);
+        if (pendingBarriers.get() < MAX_PENDING_BARRIERS) {
+            ask(new Confirm(barrier, outcome), outcome, pendingBarriers);
         } else {
             outcome.complete(Barrier.Outcome.FAILED);
         }
     }
 
-    private void ask(Command request, CompletableFuture<?> answer) {
-        pendingRequests.incrementAndGet();
-        var unused = answer.whenComplete((result, failure) -> pendingRequests.decrementAndGet());
+    private void ask(Command request, CompletableFuture<?> answer, AtomicInteger pending) {
+        pending.incrementAndGet();
+        var unused = answer.whenComplete((result, failure) -> pending.decrementAndGet());
         self.tell(request);
     }
 
     /** Whether no request and no program needs the keeper. */
     boolean isIdle() {
-        return pendingRequests.get() == 0 && users.isIdle();
+        return pendingRequests.get() == 0 && pendingBarriers.get() == 0 && users.isIdle();
     }
 
     private Behavior<Command> start(TimerScheduler<Command> timers) {
