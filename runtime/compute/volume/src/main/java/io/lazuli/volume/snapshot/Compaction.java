@@ -32,7 +32,7 @@ record Compaction(Set<Integer> packs, long creditBytes) {
     static Compaction planForHead(Manifest base, long newBytes, int packBytes) {
         long creditBytes = base.creditBytes() + newBytes + ALLOWANCE_BYTES;
         return creditBytes < packBytes && countTinyPacks(base, packBytes) <= MAX_TINY_PACKS
-                ? new Compaction(Set.of(), creditBytes) : plan(base, newBytes, packBytes, MAX_TINY_PACKS);
+                ? new Compaction(Set.of(), creditBytes) : plan(base, newBytes, packBytes, MAX_TINY_PACKS, packBytes);
     }
 
     private static long countTinyPacks(Manifest base, int packBytes) {
@@ -40,10 +40,11 @@ record Compaction(Set<Integer> packs, long creditBytes) {
     }
 
     static Compaction plan(Manifest base, long newBytes, int packBytes) {
-        return plan(base, newBytes, packBytes, TOLERATED_TINY_PACKS);
+        return plan(base, newBytes, packBytes, TOLERATED_TINY_PACKS, Long.MAX_VALUE);
     }
 
-    private static Compaction plan(Manifest base, long newBytes, int packBytes, int toleratedTinyPacks) {
+    /** @param maxForcedBytes about so much is merged without a budget, if the tiny packs are too many */
+    private static Compaction plan(Manifest base, long newBytes, int packBytes, int toleratedTinyPacks, long maxForcedBytes) {
         int tinyBytes = packBytes / TINY_DIVISOR;
         long tinyPacks = countTinyPacks(base, packBytes);
         List<Pack> candidates = base.packs().values().stream()
@@ -54,9 +55,11 @@ record Compaction(Set<Integer> packs, long creditBytes) {
         long earnedBytes = newBytes + ALLOWANCE_BYTES;
         long budgetBytes = Math.max(earnedBytes, Math.min(earnedBytes + base.creditBytes(), packBytes));
         Set<Integer> chosen = new HashSet<>();
+        long forcedBytes = 0;
         for (Pack pack : candidates) {
-            if (pack.liveBytes() <= budgetBytes || pack.liveBytes() < pack.lengthBytes() / NEARLY_DEAD_DIVISOR
-                    || (tinyPacks > MAX_TINY_PACKS && pack.lengthBytes() < tinyBytes)) {
+            boolean isForced = tinyPacks > MAX_TINY_PACKS && pack.lengthBytes() < tinyBytes && forcedBytes < maxForcedBytes;
+            if (isForced || pack.liveBytes() <= budgetBytes || pack.liveBytes() < pack.lengthBytes() / NEARLY_DEAD_DIVISOR) {
+                forcedBytes += isForced ? pack.liveBytes() : 0;
                 chosen.add(pack.number());
                 budgetBytes -= pack.liveBytes();
             }

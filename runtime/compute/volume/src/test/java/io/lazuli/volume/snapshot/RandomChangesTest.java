@@ -16,11 +16,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -74,12 +77,21 @@ class RandomChangesTest extends VolumeFixture {
 
     @Test
     void headsCountTheBytesOfLargeFilesAsAWalkDoesThroughChangesAndCompactions() throws IOException {
+        reopen(new Tuning(2 << 20, 16 << 20, 1 << 30, -1, true, false));
+        // It shares its packs with files that die, so it is compacted although it never changes.
+        Files.createLink(data.resolve("link"), writeFile("kept", 3 * FileFootprints.MIN_BYTES_PER_COUNT));
+        for (int number = 0; number < 3; number++) {
+            writeFile("large/" + number, 400_000);
+        }
+        capture();
+        Set<String> firstPacks = Set.copyOf(reader().packs());
         takesHeads = true;
-        reopen(new Tuning(512 << 10, 16 << 20, 1 << 30, -1, true, false));
-        for (int round = 0; round < 5 * ROUNDS; round++) {
-            Path file = writeFile("large/" + random.nextInt(8), FileFootprints.MIN_BYTES_PER_COUNT + random.nextInt(500_000));
-            if (random.nextBoolean()) {
-                Files.move(file, file.resolveSibling("moved-" + random.nextInt(3)), StandardCopyOption.REPLACE_EXISTING);
+        for (int round = 0; round < ROUNDS; round++) {
+            try (RandomAccessFile file = new RandomAccessFile(writeFile("large/" + round % 3, 400_000).toFile(), "rw")) {
+                capture();
+                file.seek(random.nextInt(400_000));
+                file.write(Trees.bytes(random, random.nextInt(20_000)));
+                file.setLength(200_000 + random.nextInt(400_000));
             }
             Manifest manifest = Manifest.read(packs, capture());
             collectGarbage();
@@ -92,6 +104,7 @@ class RandomChangesTest extends VolumeFixture {
             }, manifest.top());
             manifest.packs().forEach((number, pack) -> assertEquals(walked.getOrDefault(number, 0), pack.liveBytes()));
         }
+        assertTrue(Collections.disjoint(firstPacks, reader().packs()));
         assertRoundTrip();
     }
 
@@ -102,7 +115,9 @@ class RandomChangesTest extends VolumeFixture {
         }
         Listing listing = Listing.of(counting, entry, 0);
         for (StoredEntry child = listing.next(); child != null; child = listing.next()) {
-            countChunks(counting, child);
+            if (!Arrays.equals(child.name(), "link".getBytes(StandardCharsets.US_ASCII))) {
+                countChunks(counting, child);
+            }
         }
     }
 
@@ -118,6 +133,20 @@ class RandomChangesTest extends VolumeFixture {
                 capture();
                 assertTrue(packs.putBytes.get() - before < 3 * writeBytes);
             }
+        }
+        assertRoundTrip();
+    }
+
+    @Test
+    void aHeadMergesOnlyAboutOnePackOfTinyOnesAndTheirNumberStaysBounded() throws IOException {
+        takesHeads = true;
+        for (int number = 0; number < 200; number++) {
+            writeFile("upload-" + number, 5_000);
+            long before = packs.putBytes.get();
+            Manifest manifest = Manifest.read(packs, capture());
+            assertTrue(packs.putBytes.get() - before < 2L * SMALL.packBytes());
+            int tinyBytes = SMALL.packBytes() / 4;
+            assertTrue(manifest.packs().values().stream().filter(pack -> pack.lengthBytes() < tinyBytes).count() < 70);
         }
         assertRoundTrip();
     }
