@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 36);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 37);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -144,8 +144,12 @@ public final class FormatLevel {
 
     /** From here on roles may share volumes, and may mount them read-only. */
     public static final int SHARED_VOLUMES = 35;
+
     /** From here on answers may wait for a snapshot, and volumes may fail over by themselves. */
     public static final int DURABLE_VOLUMES = 36;
+
+    /** From here on the cloud's settings may have standard ports and a virtual address. */
+    public static final int STANDARD_PORTS = 37;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 

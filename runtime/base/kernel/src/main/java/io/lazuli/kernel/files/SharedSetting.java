@@ -1,8 +1,10 @@
 package io.lazuli.kernel.files;
 
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.config.AgreedSetting;
 import io.lazuli.kernel.ports.Port;
 import io.lazuli.kernel.ports.PortTable;
+import io.lazuli.kernel.ports.StandardPorts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,17 +37,25 @@ public record SharedSetting(String key, Optional<String> whyFixed) {
             "database.limits.memory", "fabric.blobs.max-backlog", "fabric.blobs.max-containers", "fabric.blobs.search-interval",
             "fabric.rebalance.automatic", "fabric.rebalance.delay", "gateway.max-body-size", "gateway.max-silence-timeout",
             "gateway.max-stream-silence-timeout");
+    /** Nodes below {@link FormatLevel#STANDARD_PORTS} would ignore these. */
+    private static final List<String> OF_STANDARD_PORTS = List.of(StandardPorts.ENABLED, StandardPorts.PUBLIC_CONSOLE,
+            StandardPorts.VIRTUAL_IP, "lazuli.tls.acme.ca-pem", "lazuli.tls.acme.storage-accounts");
 
     /** Sorted by key. */
     public static final List<SharedSetting> ALL = Stream.of(
                     Stream.of(AgreedSetting.values()).filter(one -> one != AgreedSetting.ADMIN_TOKEN).map(AgreedSetting::key),
                     PortTable.all().stream().filter(Port::isForClients).map(port -> "lazuli.tls." + port.tlsKey()),
-                    PortTable.publicUrlKeys().stream(), FURTHER.stream().map(PREFIX::concat))
+                    PortTable.publicUrlKeys().stream(), FURTHER.stream().map(PREFIX::concat), OF_STANDARD_PORTS.stream())
             .flatMap(keys -> keys).distinct().sorted()
             .map(key -> new SharedSetting(key, Optional.ofNullable(FIXED.get(key.substring(PREFIX.length()))))).toList();
 
     public static Optional<SharedSetting> named(String key) {
         return ALL.stream().filter(setting -> setting.key.equals(key)).findAny();
+    }
+
+    /** The format level from which the cloud may keep it. */
+    public int formatLevel() {
+        return OF_STANDARD_PORTS.contains(key) ? FormatLevel.STANDARD_PORTS : FormatLevel.FLEET;
     }
 
     public boolean isSecret() {

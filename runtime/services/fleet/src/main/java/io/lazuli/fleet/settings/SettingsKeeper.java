@@ -9,6 +9,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.config.Redactor;
 import io.lazuli.kernel.files.SettingsFile;
+import io.lazuli.kernel.files.SharedSetting;
 import io.lazuli.service.NodeConfiguration;
 import io.lazuli.service.NodeStartException;
 import java.util.List;
@@ -40,6 +41,15 @@ record SettingsKeeper(StoredSettings stored, NodeConfiguration configuration, Co
         return stored.change(copy(), change);
     }
 
+    private void requireLevel(SettingsFile next, SettingsFile kept) {
+        for (SharedSetting setting : SharedSetting.ALL) {
+            boolean added = next.settings().containsKey(setting.key()) && !kept.settings().containsKey(setting.key());
+            if (added && !level.hasReached(setting.formatLevel())) {
+                throw ApiException.nodesTooOld("settings such as " + setting.key(), setting.formatLevel());
+            }
+        }
+    }
+
     private SettingsFile copy() {
         return configuration.files().settingsFile().flatMap(SettingsFile::readIfSound).orElseGet(configuration::started);
     }
@@ -49,6 +59,7 @@ record SettingsKeeper(StoredSettings stored, NodeConfiguration configuration, Co
         SettingsFile next = kept;
         try {
             next = SettingsEdit.apply(change, kept, configuration.with(kept));
+            requireLevel(next, kept);
             configuration.check(configuration.overruledBy(next));
             return next;
         } catch (SettingsException | ConfigException | NodeStartException e) {
