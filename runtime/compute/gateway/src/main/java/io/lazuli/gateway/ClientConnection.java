@@ -20,6 +20,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.LastHttpContent;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** The HTTP/1 connection of one client. It takes one request at a time, and the next when the answer has left. */
@@ -27,6 +28,8 @@ final class ClientConnection extends Connection implements HttpConnection, Buffe
 
     private static final int RESET_ON_CLOSE = 0;
     private static final int CLOSE_NORMALLY = -1;
+    /** Before the virtual address moves, a busy client is told to close with its next answer. Others are closed after this. */
+    private static final long YIELD_IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private enum State { IDLE, READING_HEAD, EXCHANGING, FLUSHING, LINGERING }
 
@@ -250,7 +253,8 @@ final class ClientConnection extends Connection implements HttpConnection, Buffe
         if (answerIsChunked) {
             head.headers().add("Transfer-Encoding", "chunked");
         }
-        keepAlive = requestComplete && request.keepAlive() && !endsByClose && !loop.shared.stopping && !extra;
+        keepAlive = requestComplete && request.keepAlive() && !endsByClose && !loop.shared.stopping && !extra
+                && !router.shouldReconnect();
         if (!keepAlive || request.http10()) {
             head.headers().add("Connection", keepAlive ? "keep-alive" : "close");
         }
@@ -360,7 +364,7 @@ final class ClientConnection extends Connection implements HttpConnection, Buffe
         reviewedBacklogBytes = backlogBytes;
         long silentNanos = silentNanos(nowNanos);
         switch (state) {
-            case IDLE -> closeIf(silentNanos >= loop.times.clientIdleNanos());
+            case IDLE -> closeIf(silentNanos >= (router.shouldReconnect() ? YIELD_IDLE_NANOS : loop.times.clientIdleNanos()));
             case READING_HEAD -> {
                 if (silentNanos >= loop.times.headNanos()) {
                     refuse(Pages.CLIENT_TOO_SLOW);

@@ -148,7 +148,8 @@ final class ClientSession extends Http2Session implements HttpConnection, Buffer
             fail(Http2Error.ENHANCE_YOUR_CALM, "The request did not arrive in time.");
         } else if (state == State.ANNOUNCED_END && stateNanos >= ROUND_TRIP_TIMEOUT_NANOS) {
             refuseNewStreams();
-        } else if (loop.shared.stopping || (streams.isEmpty() && !mayStayIdle(nowNanos))) {
+        } else if (loop.shared.stopping || (hadRequest && router.shouldReconnect())
+                || (streams.isEmpty() && !mayStayIdle(nowNanos))) {
             announceEnd();
         }
         lingerIfDrained();

@@ -1,5 +1,6 @@
 package io.lazuli.gateway;
 
+import io.lazuli.gateway.ingress.Ingress;
 import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.gateway.signin.Identities;
 import io.lazuli.gateway.signin.SignInCheck;
@@ -11,6 +12,7 @@ import io.lazuli.net.listen.ClientAcceptor;
 import io.lazuli.net.listen.DescriptorBudget;
 import io.lazuli.net.listen.LoopbackPort;
 import io.lazuli.net.relay.SandboxConnector;
+import io.lazuli.net.relay.StreamEnd;
 import io.lazuli.net.tls.ServerCertificates;
 import io.lazuli.service.Samples;
 import io.lazuli.service.network.PortTunnels;
@@ -34,6 +36,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -54,6 +57,9 @@ public final class Gateway implements AutoCloseable {
     private final Optional<ChannelListener> loopbackListener;
     private final PrivatePorts privatePorts;
     private final PublicPorts publicPorts;
+    private final ClientAcceptor acceptor;
+    private volatile Optional<ChannelListener> ingressListener = Optional.empty();
+    private volatile boolean listening;
 
     private Gateway(GatewaySettings settings, GatewayLocation location, Clock clock, Supplier<Optional<String>> obstacle) {
         shared = new SharedState(settings, location, clock, obstacle);
@@ -65,8 +71,7 @@ public final class Gateway implements AutoCloseable {
         privatePorts = new PrivatePorts(vertx.nettyEventLoopGroup(), shared, loops);
         publicPorts = new PublicPorts(vertx, shared, loops);
         int connections = settings.limits().connections();
-        ClientAcceptor acceptor =
-                new ClientAcceptor("gateway", settings.security(), connections, settings.trustedProxies(), () -> false);
+        acceptor = new ClientAcceptor("gateway", settings.security(), connections, settings.trustedProxies(), () -> false);
         boolean shares = location.sharedPort() != 0;
         boolean samePort = shares && location.sharedPort() == location.port();
         ownListener = listener(location.bindHost(), location.port(), samePort, acceptor);
@@ -80,13 +85,13 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    private ChannelListener listener(String host, int port, boolean sharedWithOthers, ClientAcceptor acceptor) {
-        acceptor.withUse(DescriptorBudget.Use.PROXIED);
+    private ChannelListener listener(String host, int port, boolean sharedWithOthers, ClientAcceptor entrance) {
+        entrance.withUse(DescriptorBudget.Use.PROXIED);
         if (shared.settings.http2()) {
-            acceptor.withProtocols(List.of(ApplicationProtocolNames.HTTP_2, ApplicationProtocolNames.HTTP_1_1));
+            entrance.withProtocols(List.of(ApplicationProtocolNames.HTTP_2, ApplicationProtocolNames.HTTP_1_1));
         }
         return new ChannelListener(vertx, "the gateway", host, port, sharedWithOthers,
-                channel -> loops.get(channel.eventLoop()).accept(channel, acceptor));
+                channel -> loops.get(channel.eventLoop()).accept(channel, entrance));
     }
 
     /**
@@ -107,7 +112,38 @@ public final class Gateway implements AutoCloseable {
      */
     public CompletionStage<Void> listen() {
         shared.settings.security().loopback().ifPresent(LoopbackPort::release);
+        listening = true;
         return loopbackListener.map(plain -> plain.bind().thenCompose(bound -> ownListener.bind())).orElseGet(ownListener::bind);
+    }
+
+    /**
+     * Binds the port for the standard ports, unless it is bound. It fails as {@link #listen} does. Before that is called, only
+     * the names of the cloud's other services are served. One caller at a time.
+     */
+    public CompletionStage<Void> listenForStandardPorts(Ingress.Settings settings) {
+        if (ingressListener.isEmpty()) {
+            shared.standardPorts = settings.ports();
+            Ingress ingress = new Ingress(settings, shared.settings.security(), vertx.transport().channelFactory(false), channel -> {
+                if (listening && !shared.stopping) {
+                    loops.get(channel.eventLoop()).accept(channel, acceptor);
+                } else {
+                    StreamEnd.reset(channel);
+                }
+            });
+            ingressListener = Optional.of(
+                    new ChannelListener(vertx, "the ingress", shared.location.bindHost(), settings.port(), false, ingress::accept));
+        }
+        return ingressListener.get().bind();
+    }
+
+    /** While it is set, the connections of the standard ports end as soon as their requests allow. */
+    public void setYielding(boolean yielding) {
+        shared.yielding = yielding;
+    }
+
+    /** @param majority what {@code /ready/majority} needs beside {@code /ready}; called on event loops */
+    public void judgeMajorityBy(BooleanSupplier majority) {
+        shared.provenMajority = majority;
     }
 
     /** False while the node has yet to read the certificates that the cloud has ordered. */
@@ -282,7 +318,7 @@ public final class Gateway implements AutoCloseable {
     public CompletionStage<Void> stop(boolean quickly) {
         long sinceNanos = shared.clock.nanos();
         // The listeners close first: a client that is told to connect again must reach another gateway.
-        Stream<ChannelListener> listeners = Stream.of(Optional.of(ownListener), sharedListener, loopbackListener)
+        Stream<ChannelListener> listeners = Stream.of(Optional.of(ownListener), sharedListener, loopbackListener, ingressListener)
                 .flatMap(Optional::stream);
         return all(Stream.concat(listeners.map(ChannelListener::close), Stream.of(publicPorts.close()))).thenCompose(closed -> {
             shared.stopping = true;

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -41,6 +42,7 @@ final class Pages {
     static final Page NO_PRIVATE_ROLE = Page.error(HttpResponseStatus.NOT_FOUND, "No web role has this private name.");
 
     private static final String READY_PATH = "/ready";
+    private static final String MAJORITY_PATH = "/ready/majority";
     private static final String CHALLENGES_PATH = "/.well-known/acme-challenge/";
     private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9_-]+");
     private static final int MAX_LISTED = 100;
@@ -48,8 +50,10 @@ final class Pages {
     private final GatewayLocation location;
     private final PortSecurity security;
     private final Supplier<Optional<String>> obstacle;
+    private final BooleanSupplier majority;
 
-    Pages(GatewayLocation location, PortSecurity security, Supplier<Optional<String>> obstacle) {
+    Pages(GatewayLocation location, PortSecurity security, Supplier<Optional<String>> obstacle, BooleanSupplier majority) {
+        this.majority = majority;
         this.location = location;
         this.security = security;
         this.obstacle = obstacle;
@@ -69,7 +73,7 @@ final class Pages {
             return security.certificates().flatMap(certificates -> certificates.answerChallenge(target.host(), token))
                     .map(answer -> new Page(HttpResponseStatus.OK, answer));
         }
-        boolean open = match == null && (path.equals(READY_PATH) || path.equals(RouteTable.IDENTITY_PATH));
+        boolean open = match == null && (isProbe(path) || path.equals(RouteTable.IDENTITY_PATH));
         if (!requiresTls || open) {
             return Optional.empty();
         }
@@ -77,6 +81,28 @@ final class Pages {
         // One port speaks both. Only HTTP's own port has a counterpart.
         return Optional.of(Page.redirect(
                 "https://" + target.authority().replaceFirst(":80$", "") + (raw ? target.rawBelow("") : target.below(""))));
+    }
+
+    private static boolean isProbe(String path) {
+        return path.equals(READY_PATH) || path.equals(MAJORITY_PATH);
+    }
+
+    /**
+     * For a request to a name of the cloud itself, at the ports 80 and 443. With HTTPS the connection was made for another name,
+     * and after 421 the client connects anew (RFC 9110, 15.5.20).
+     *
+     * @param served whether the service of that name answers at port 443
+     */
+    Page ofCloudName(RequestHead request, boolean served, boolean https) {
+        RequestTarget target = request.target();
+        if (!served) {
+            return Page.error(HttpResponseStatus.NOT_FOUND, "The cloud does not serve " + target.host() + " at this port.");
+        }
+        if (https) {
+            return Page.error(HttpResponseStatus.MISDIRECTED_REQUEST, target.host() + " needs a TLS connection of its own.");
+        }
+        return ofPlainRequest(request, false, null)
+                .orElseGet(() -> Page.redirect("https://" + target.host() + target.rawBelow("")));
     }
 
     /** Empty unless the request asks for a challenge of ACME. */
@@ -91,8 +117,10 @@ final class Pages {
     Page unrouted(RequestHead request, RouteTable table) {
         RequestTarget target = request.target();
         boolean own = table.namesGateway(target.host()) && (request.method().equals(HttpMethod.GET) || request.isHead());
-        if (own && target.path().equals(READY_PATH)) {
-            return obstacle.get().map(cause -> new Page(HttpResponseStatus.SERVICE_UNAVAILABLE, "not ready: " + cause + "\n"))
+        if (own && isProbe(target.path())) {
+            boolean lacksMajority = target.path().equals(MAJORITY_PATH) && !majority.getAsBoolean();
+            return obstacle.get().or(() -> Optional.of("this node reaches no majority").filter(any -> lacksMajority))
+                    .map(cause -> new Page(HttpResponseStatus.SERVICE_UNAVAILABLE, "not ready: " + cause + "\n"))
                     .orElseGet(() -> new Page(HttpResponseStatus.OK, "ready\n"));
         }
         if (own && target.path().equals(RouteTable.IDENTITY_PATH)) {

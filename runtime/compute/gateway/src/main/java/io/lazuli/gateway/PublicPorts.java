@@ -108,6 +108,11 @@ public final class PublicPorts {
         return problems;
     }
 
+    /** Those at which the gateway listens now. */
+    public Set<Integer> numbers() {
+        return Set.copyOf(bound.keySet());
+    }
+
     /** Whether {@link #reconcile} has anything to do. */
     public boolean isInUse() {
         return !bound.isEmpty() || !shared.table.published().isEmpty();

@@ -3,6 +3,7 @@ package io.lazuli.gateway;
 import io.lazuli.gateway.http.ForwardedHeaders;
 import io.lazuli.gateway.http.Page;
 import io.lazuli.gateway.http.RequestHead;
+import io.lazuli.gateway.ingress.Ingress;
 import io.lazuli.gateway.routing.Access;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.net.listen.ClientAcceptor;
@@ -22,6 +23,7 @@ final class RequestRouter {
     private final ProxyLoop loop;
     private final Channel channel;
     private final boolean requiresTls;
+    private final boolean byStandardPort;
     private final ForwardedHeaders forwarded;
     /** Null for a client of the gateway's ports. */
     private final PrivateClient privateClient;
@@ -31,6 +33,7 @@ final class RequestRouter {
         this.channel = channel;
         this.requiresTls = requiresTls;
         this.privateClient = privateClient;
+        byStandardPort = Ingress.hasAccepted(channel);
         forwarded = privateClient != null ? new ForwardedHeaders(privateClient.address(), List.of()) : new ForwardedHeaders(
                 ((InetSocketAddress) channel.remoteAddress()).getAddress(), loop.shared.settings.trustedProxies());
     }
@@ -39,8 +42,19 @@ final class RequestRouter {
         return forwarded.requestId(request.headers(), loop.newRequestId());
     }
 
+    /** Whether the client should open a new connection, because this one will break when the virtual address moves. */
+    boolean shouldReconnect() {
+        return byStandardPort && loop.shared.yielding;
+    }
+
     /** Returns the exchange, which the caller must begin, or null if the client has been answered. */
     Exchange route(Downstream client, RequestHead received, String requestId) {
+        String host = received.target().host();
+        if (byStandardPort && loop.shared.standardPorts.ownerOf(host).isPresent()) {
+            client.answer(loop.shared.pages.ofCloudName(received, loop.shared.standardPorts.serviceOf(host).isPresent(),
+                    TlsChannels.isSecure(channel) || forwarded.saysHttps(received.headers())));
+            return null;
+        }
         RouteTable table = loop.shared.table;
         Access access = privateClient != null ? privateClient.access()
                 : new Access("", false, false, OptionalInt.empty(), forwarded.clientOf(received.headers()));

@@ -11,6 +11,7 @@ import io.lazuli.gateway.tcp.PortRefusal;
 import io.lazuli.gateway.visits.VisitCounters;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.config.JvmFacts;
+import io.lazuli.kernel.ports.StandardPorts;
 import io.lazuli.net.listen.RefusalLog;
 import io.lazuli.net.relay.SandboxConnector;
 import io.lazuli.spec.web.EntityShortcut;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,6 +58,12 @@ final class SharedState {
     volatile Set<String> cloudNames = Set.of();
     volatile boolean stopping;
     volatile boolean majority = true;
+    /** What {@code /ready/majority} adds to {@code /ready}. */
+    volatile BooleanSupplier provenMajority = () -> true;
+    /** Null unless the cloud uses them. */
+    volatile StandardPorts standardPorts;
+    /** Whether the virtual address is about to move away. */
+    volatile boolean yielding;
     volatile TrafficListener traffic = (deployment, requests, bytesIn, bytesOut) -> { };
     volatile TrafficListener portTraffic = (deployment, connections, bytesIn, bytesOut) -> { };
 
@@ -66,7 +74,8 @@ final class SharedState {
         customPages = new CustomPages(clock);
         barriers = new Barriers(clock);
         portLimiter = new PortLimiter(settings.ports(), settings.security().descriptors());
-        pages = new Pages(location, settings.security(), () -> stopping ? Optional.of("this node is stopping") : obstacle.get());
+        pages = new Pages(location, settings.security(), () -> stopping ? Optional.of("this node is stopping") : obstacle.get(),
+                () -> provenMajority.getAsBoolean());
         origins = new Origins(Stream.concat(Stream.of(location.port(), location.sharedPort()), settings.publicPorts().stream())
                 .filter(port -> port > 0).map(String::valueOf).collect(Collectors.toSet()),
                 settings.security().requiresTls(), location.development());

@@ -9,6 +9,7 @@ import io.lazuli.fabric.api.NodeUses;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.files.AdminToken;
+import io.lazuli.kernel.ports.StandardPorts;
 import io.lazuli.monitor.diagnosis.DiagnosisOperations;
 import io.lazuli.monitor.diagnosis.DiagnosisRoutes;
 import io.lazuli.monitor.diagnosis.Informant;
@@ -19,6 +20,7 @@ import io.lazuli.monitor.diagnosis.NodeVitals;
 import io.lazuli.monitor.diagnosis.RecentErrors;
 import io.lazuli.monitor.metrics.Monitoring;
 import io.lazuli.monitor.status.StatusRoutes;
+import io.lazuli.monitor.status.VirtualIpSurvey;
 import io.lazuli.monitor.troubles.RestartHistory;
 import io.lazuli.monitor.troubles.SharedReading;
 import io.lazuli.monitor.troubles.TroubleRoutes;
@@ -33,6 +35,7 @@ import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.projects.Projects;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -62,8 +65,12 @@ public final class NodeDiagnosis implements Service {
         node.provide(TroubleSurvey.class, troubles);
         node.metrics("troubles",
                 new TroubleSamples(troubles, node::leadsStore, node.config().getInt("lazuli.metrics.max-names")));
+        Optional<VirtualIpSurvey> virtualIp = StandardPorts.of(node.config()).flatMap(StandardPorts::virtualIp)
+                .map(address -> new VirtualIpSurvey(address.getHostAddress(), informants));
+        virtualIp.ifPresent(survey ->
+                node.repeat(survey.watch(node.require(Hooks.CloudNodes.class), node.warnings(), FormatLevel.STANDARD_PORTS)));
         StatusRoutes status = new StatusRoutes(view, informants, node.require(FabricService.class), NodeUses.of(node.system()),
-                node.require(Hooks.RecentPlacement.class));
+                node.require(Hooks.RecentPlacement.class), virtualIp);
         node.provide(Hooks.CloudState.class,
                 new Hooks.CloudState(status::status, () -> view.readiness().thenApply(CloudView.Readiness::serves)));
         node.routes(routes -> {

@@ -105,7 +105,8 @@ final class ScriptedCloud implements AutoCloseable {
         transfers = new TransferRoutes(storage.transfers());
         RouteTable routes = new RouteTable();
         ScriptedPlacement placement = new ScriptedPlacement();
-        new StatusRoutes(view, monitor.diagnosis(), deployments, NodeUses.none(), placement::last).addTo(routes);
+        new StatusRoutes(view, monitor.diagnosis(), deployments, NodeUses.none(), placement::last, Optional.empty())
+                .addTo(routes);
         new EventRoutes(monitor.events(), script.fake(Projects.class, Map.of())).addTo(routes);
         new TroubleRoutes(() -> CompletableFuture.completedStage(ScriptedMonitor.TROUBLES)).addTo(routes);
         // A script of its own, because the many reads of an empty past tell nothing.

@@ -13,6 +13,7 @@ import io.lazuli.api.View;
 import io.lazuli.api.storage.PlacementApi.Placement;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The state of the cloud as a whole. */
@@ -55,14 +56,25 @@ public final class StatusApi {
      * @param problems what is wrong with the copies of the data and what to do, a sentence each
      * @param placement a few seconds old at most, and without the concerns that problems or warnings name
      * @param links null unless a node that seems to be missing is heard, or a link is broken
+     * @param virtualIp null unless the cloud has one
      */
     public record Status(
             String cloud, String mode, boolean ready, List<Node> nodes, List<Group> groups, List<String> problems,
-            @Omittable Placement placement, @Omittable Links links) implements Filtered.WithoutOwners<Status> {
+            @Omittable Placement placement, @Omittable Links links, @Omittable VirtualIp virtualIp)
+            implements Filtered.WithoutOwners<Status> {
+
+        public Status(String cloud, String mode, boolean ready, List<Node> nodes, List<Group> groups, List<String> problems,
+                Placement placement, Links links) {
+            this(cloud, mode, ready, nodes, groups, problems, placement, links, null);
+        }
 
         public Status(String cloud, String mode, boolean ready, List<Node> nodes, List<Group> groups, List<String> problems,
                 Placement placement) {
             this(cloud, mode, ready, nodes, groups, problems, placement, null);
+        }
+
+        public Status with(VirtualIp address) {
+            return new Status(cloud, mode, ready, nodes, groups, problems, placement, links, address);
         }
 
         public Links linksOrNone() {
@@ -75,6 +87,27 @@ public final class StatusApi {
             return view.seesCloud() ? this : new Status(cloud, mode, ready,
                     nodes.stream().filter(node -> node.roles().contains(Node.EDGE)).map(Node::forClients).toList(),
                     List.of(), List.of(), null);
+        }
+    }
+
+    /** @param holders the edge nodes that are up and have the address on their machines; one if all is well */
+    public record VirtualIp(String address, List<String> holders) {
+
+        /** Of the diagnosis. An edge node answers with a {@link Share}. */
+        public static final String TOPIC = "virtual-ip";
+
+        /** What one node says of itself. */
+        public record Share(boolean holds) {}
+
+        /** What is wrong and what to do, unless exactly one node holds it. */
+        public Optional<String> problem() {
+            return switch (holders.size()) {
+                case 1 -> Optional.empty();
+                case 0 -> Optional.of("no node that is up holds the virtual address " + address
+                        + "; see 'journalctl -u lazuli-edge' on the edge machines");
+                default -> Optional.of(String.join(" and ", holders) + " hold the virtual address " + address
+                        + " at the same time; let VRRP, which is IP protocol 112, pass between the edge machines");
+            };
         }
     }
 

@@ -7,6 +7,7 @@ import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -80,6 +81,11 @@ public record StandardPorts(
     public static int ingressPort(Config config) {
         int set = config.hasPath(INGRESS_PORT) ? new SettingsReader(config).intIn(INGRESS_PORT, 0, HostPort.MAX_PORT) : 0;
         return set != 0 ? set : Math.min(HostPort.MAX_PORT, PortTable.GATEWAY.number(config) + 1);
+    }
+
+    /** The file in which a node tells its machine's service how much it wants this address. Only that service makes it. */
+    public static Path claimFile(InetAddress virtualIp) {
+        return Path.of("/run/lazuli-edge", virtualIp.getHostAddress());
     }
 
     /** The port of the service that owns this name, also if it is not served here. No route gets such a name. */

@@ -7,8 +7,9 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.List;
+import java.util.Optional;
 
-/** A listening channel whose connections have the remote address that {@link SandboxClients#shown} gives. */
+/** A listening channel whose connections have the remote address that {@link PipedClients} and {@link SandboxClients} show. */
 final class ClientServerChannel extends NioServerSocketChannel {
 
     @Override
@@ -17,11 +18,16 @@ final class ClientServerChannel extends NioServerSocketChannel {
         if (socket == null) {
             return 0;
         }
+        Optional<InetSocketAddress> client = PipedClients.clientOf((InetSocketAddress) socket.getRemoteAddress());
+        if (client.isEmpty()) {
+            socket.close();
+            return 0;
+        }
+        SocketAddress shown = new InetSocketAddress(SandboxClients.shown(client.get().getAddress()), client.get().getPort());
         accepted.add(new NioSocketChannel(this, socket) {
             @Override
             protected SocketAddress remoteAddress0() {
-                return super.remoteAddress0() instanceof InetSocketAddress client
-                        ? new InetSocketAddress(SandboxClients.shown(client.getAddress()), client.getPort()) : null;
+                return shown;
             }
         });
         return 1;

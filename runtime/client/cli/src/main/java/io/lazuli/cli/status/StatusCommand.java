@@ -245,6 +245,8 @@ public final class StatusCommand extends CloudCommand {
 
     private void printForPeople(StatusApi.Status status) {
         console().print(nodeTable(status.nodes()).toString());
+        Optional.ofNullable(status.virtualIp()).ifPresent(virtual -> console().print("The virtual address " + virtual.address()
+                + " is held by " + (virtual.holders().isEmpty() ? "no node" : String.join(" and ", virtual.holders())) + "."));
         for (StatusApi.Node node : status.nodes()) {
             node.warnings().forEach(warning -> console().print("Warning: " + withNode(warning, node.id())));
         }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Whether an edge node wants traffic: what {@code /ready} says. Written by its {@link GatewayFeed}, read by any thread. */
@@ -20,6 +21,8 @@ public final class EdgeState {
     private volatile boolean listening;
     private volatile boolean withdrawn;
     private volatile boolean leaving;
+    private volatile boolean reachesVoters;
+    private volatile BooleanSupplier reachesStore = () -> true;
 
     /** @param ofServices the obstacle that the node's other services name */
     public EdgeState(NodeId node, Supplier<Optional<String>> ofServices) {
@@ -29,7 +32,7 @@ public final class EdgeState {
 
     /** Why this node should get no traffic, for people; empty if it should. */
     public Optional<String> obstacle() {
-        if (leaving || withdrawn) {
+        if (isStopping()) {
             return Optional.of("this node is stopping");
         }
         if (isDrained(node)) {
@@ -37,6 +40,24 @@ public final class EdgeState {
         }
         return ofServices.get()
                 .or(() -> listening ? Optional.empty() : Optional.of("the gateway of this node does not listen yet"));
+    }
+
+    /** Whether this node reaches most storage nodes. It is false while the node does not know them. */
+    public boolean hasMajority() {
+        return reachesVoters && reachesStore.getAsBoolean();
+    }
+
+    /** Adds a second witness to {@link #hasMajority}. It must not block. */
+    public void requireForMajority(BooleanSupplier witness) {
+        reachesStore = witness;
+    }
+
+    public boolean isStopping() {
+        return leaving || withdrawn;
+    }
+
+    public boolean isListening() {
+        return listening;
     }
 
     public boolean isDrained(NodeId anyNode) {
@@ -69,6 +90,10 @@ public final class EdgeState {
 
     boolean isLeaving() {
         return leaving;
+    }
+
+    void setReachesVoters(boolean reaches) {
+        reachesVoters = reaches;
     }
 
     void listens() {

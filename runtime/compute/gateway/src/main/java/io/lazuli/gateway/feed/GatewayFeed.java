@@ -203,9 +203,10 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
         gateway.setNodeHosts(computeHosts());
         gateway.retryPages();
         gateway.barriers().retry();
-        if (reportsDemand) {
-            gateway.setMajority(majority.look(voters.get(), reachableNodes()));
-        }
+        Optional<StoreVoters> known = voters.get();
+        boolean mayHaveMajority = majority.look(known, reachableNodes());
+        state.setReachesVoters(mayHaveMajority && known.isPresent() && isMember());
+        gateway.setMajority(mayHaveMajority || !reportsDemand);
         if (pace.isDue(isMember(), reports.reachablePublishers(), Clock.system().nanos())) {
             reports.reachablePublishers().forEach(this::poll);
         }

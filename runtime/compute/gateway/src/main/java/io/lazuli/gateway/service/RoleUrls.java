@@ -1,21 +1,21 @@
 package io.lazuli.gateway.service;
 
 import io.lazuli.gateway.GatewayLocation;
+import io.lazuli.kernel.ports.StandardPorts;
 import io.lazuli.net.tls.TlsMode;
 import io.lazuli.spec.role.Route;
 import io.lazuli.spec.web.WebRoleInfo;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The addresses of a web role that people are told. Names below {@code localhost} lead only to a node at the usual loopback. */
-record RoleUrls(GatewayLocation place, TlsMode tls) {
+record RoleUrls(GatewayLocation place, TlsMode tls, Optional<StandardPorts> standardPorts) {
 
     private static final Set<String> LOCAL_HOSTS = Set.of("127.0.0.1", "localhost", "::1", "[::1]");
-    private static final int HTTP_PORT = 80;
-    private static final int HTTPS_PORT = 443;
 
     /** Wildcards keep their star and come last, so the first address can always be opened. */
     List<String> of(WebRoleInfo role) {
@@ -44,7 +44,8 @@ record RoleUrls(GatewayLocation place, TlsMode tls) {
 
     private String url(String host, String path) {
         int port = place.sharedPort() == 0 ? place.port() : place.sharedPort();
-        boolean usual = port == (tls == TlsMode.REQUIRED ? HTTPS_PORT : HTTP_PORT);
+        boolean usual = port == (tls == TlsMode.REQUIRED ? StandardPorts.HTTPS : StandardPorts.HTTP)
+                || standardPorts.filter(ports -> ports.ownerOf(StandardPorts.normalized(host)).isEmpty()).isPresent();
         return tls.scheme() + "://" + host + (usual ? "" : ":" + port) + path;
     }
 }

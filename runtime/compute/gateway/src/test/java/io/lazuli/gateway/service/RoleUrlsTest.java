@@ -3,10 +3,14 @@ package io.lazuli.gateway.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.gateway.GatewayLocation;
+import io.lazuli.kernel.ports.PortTable;
+import io.lazuli.kernel.ports.StandardPorts;
 import io.lazuli.net.tls.TlsMode;
 import io.lazuli.spec.role.Route;
 import io.lazuli.spec.web.WebRoleInfo;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RoleUrlsTest {
@@ -32,10 +36,22 @@ class RoleUrlsTest {
         WebRoleInfo role = new WebRoleInfo("shop", "web", List.of(Route.parse("*.example.org")), "");
 
         assertEquals(List.of("https://192.0.2.1/.lazuli/roles/shop/web/", "https://*.example.org/"),
-                new RoleUrls(place, TlsMode.REQUIRED).of(role));
+                new RoleUrls(place, TlsMode.REQUIRED, Optional.empty()).of(role));
+    }
+
+    @Test
+    void withTheStandardPortsOnlyARouteOnANameOfTheCloudKeepsItsPort() {
+        GatewayLocation place = new GatewayLocation("node-1", "0", "192.0.2.1", "192.0.2.1", 10_088, 0, "example.org", false);
+        StandardPorts ports =
+                new StandardPorts("example.org", false, Optional.empty(), Map.of("login.example.org", PortTable.IDENTITY));
+        WebRoleInfo role = new WebRoleInfo("shop", "web", List.of(Route.parse("login.example.org")), "");
+
+        assertEquals(List.of("https://login.example.org:10088/", "https://shop.example.org/"),
+                new RoleUrls(place, TlsMode.REQUIRED, Optional.of(ports)).of(role));
     }
 
     private static List<String> urls(String host, String domain) {
-        return new RoleUrls(new GatewayLocation("node-1", "0", host, host, 10_088, 0, domain, false), TlsMode.REQUIRED).of(SHOP);
+        GatewayLocation place = new GatewayLocation("node-1", "0", host, host, 10_088, 0, domain, false);
+        return new RoleUrls(place, TlsMode.REQUIRED, Optional.empty()).of(SHOP);
     }
 }

@@ -18,16 +18,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Shows the state of the cloud, when asked and as the events of {@code /live}. */
 public record StatusRoutes(
-        CloudView cloud, DiagnosisOperations diagnosis, FabricService fabric, NodeUses uses, Hooks.RecentPlacement placement) {
+        CloudView cloud, DiagnosisOperations diagnosis, FabricService fabric, NodeUses uses, Hooks.RecentPlacement placement,
+        Optional<VirtualIpSurvey> virtualIp) {
 
     public void addTo(Routes routes) {
         routes.answer(StatusApi.READY, (request, call) -> cloud.readiness()
                 .thenApply(known -> StatusApi.Readiness.of(known.ready(), known.serves(), known.reasons()).answer()));
-        routes.serve(StatusApi.STATUS, request -> status());
+        routes.serve(StatusApi.STATUS, request -> status().thenCompose(status -> virtualIp
+                .map(survey -> survey.among(status.nodes()).thenApply(status::with))
+                .orElseGet(() -> CompletableFuture.completedStage(status))));
         routes.publish(StatusApi.STATUS_FEED, this::status);
         routes.publish(StatusApi.LOAD_FEED, new LoadSampler(diagnosis, fabric)::sample);
     }
