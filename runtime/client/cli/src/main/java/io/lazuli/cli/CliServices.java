@@ -24,6 +24,7 @@ import io.lazuli.cli.exec.ExecCommand;
 import io.lazuli.cli.help.HelpCommand;
 import io.lazuli.cli.identity.IdentityCli;
 import io.lazuli.cli.image.ImageCommand;
+import io.lazuli.cli.install.ExposeCommand;
 import io.lazuli.cli.install.InitCommand;
 import io.lazuli.cli.install.JoinCommand;
 import io.lazuli.cli.install.LeaveCommand;
@@ -63,7 +64,8 @@ public final class CliServices {
 
     public static final List<CliService> ALL = List.of(
             commands(MachineCommands.ALL, "up", "down", "secure"),
-            commands(List.of(InitCommand.class, JoinCommand.class, LeaveCommand.class), "init", "join", "leave"),
+            commands(List.of(InitCommand.class, JoinCommand.class, LeaveCommand.class, ExposeCommand.class),
+                    "init", "join", "leave", "expose"),
             commands(List.of(StatusCommand.class)),
             commands(DeploymentCommands.ALL),
             commands(List.of(AppsCommand.class, InfoCommand.class, OpenCommand.class)),

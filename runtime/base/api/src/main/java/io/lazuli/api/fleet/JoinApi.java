@@ -2,6 +2,7 @@ package io.lazuli.api.fleet;
 
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.InBody;
+import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Reveals;
 import java.util.List;
@@ -50,9 +51,19 @@ public final class JoinApi {
      * @param nowMillis of its machine, just before the answer
      * @param faultDomain empty if the invitation names none
      * @param unreachable why the answering node could not connect to a port of the machine, by the port's name
+     * @param edge null unless the cloud serves at the ports 80 and 443
      */
     public record JoinFacts(String cloudName, String node, long nowMillis, int formatLevel, List<String> duties,
-            String faultDomain, List<JoinPeer> peers, Map<String, String> unreachable) {}
+            String faultDomain, List<JoinPeer> peers, Map<String, String> unreachable, @Omittable JoinEdge edge) {
+
+        public JoinFacts(String cloudName, String node, long nowMillis, int formatLevel, List<String> duties, String faultDomain,
+                List<JoinPeer> peers, Map<String, String> unreachable) {
+            this(cloudName, node, nowMillis, formatLevel, duties, faultDomain, peers, unreachable, null);
+        }
+    }
+
+    /** @param virtualIp empty if the cloud has none */
+    public record JoinEdge(String virtualIp) {}
 
     /**
      * A node that runs.

@@ -120,6 +120,8 @@ public final class CommandCatalog {
                             "sudo init --domain cloud.example.org"),
                     entry("join", "Add this machine to a cloud", "operate/several-machines", "sudo join TOKEN"),
                     entry("leave", "Take this machine out of its cloud", "operate/several-machines", "sudo leave"),
+                    entry("expose", "Serve at the ports 80 and 443, at one address", "operate/one-address",
+                            "sudo expose --acme ops@example.org --virtual-ip 192.0.2.10", "sudo expose"),
                     entry("doctor", "Find what is wrong, and say what to do", "operate/doctor", "doctor"),
                     entry("alert", "Get a mail or a chat message when something is wrong", "operate/alerts",
                             "alert add ops@example.org", "alert add https://chat.example.org/hooks/KEY --format slack",

@@ -1,5 +1,6 @@
 package io.lazuli.cli.install;
 
+import com.typesafe.config.ConfigFactory;
 import io.lazuli.api.Resource;
 import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.fleet.AuthorityApi;
@@ -8,6 +9,7 @@ import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.kernel.config.ShellQuoting;
 import io.lazuli.kernel.files.MasterKeyFile;
+import io.lazuli.kernel.files.Sha256;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -16,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Founds a production cloud whose first node is this machine. */
@@ -34,11 +37,18 @@ public final class InitCommand extends NewNodeCommand {
             description = "The first user, who owns the cloud (default: ${DEFAULT-VALUE}).")
     private String owner;
 
+    @Mixin
+    private EdgeOptions edgeOptions;
+
+    private Optional<EdgeRequest> edge;
+
     @Override
     void run(NodeLayout layout) throws IOException {
         domain = NewCloud.checkedDomain(domain);
+        edge = edgeOptions.isAnyGiven() ? Optional.of(edgeOptions.request()) : Optional.empty();
+        edge.ifPresent(any -> EdgeService.requireRoot(layout, ""));
         try (SetupDirectory setup = open(layout)) {
-            Optional<SetupState> earlier = earlier(layout, setup, domain);
+            Optional<SetupState> earlier = earlier(layout, setup, origin());
             SetupState state = earlier.isPresent() ? earlier.get() : stage(layout, setup);
             if (state.phase() == SetupState.Phase.COMPLETE) {
                 throw occupied(layout, state);
@@ -50,22 +60,33 @@ public final class InitCommand extends NewNodeCommand {
                 await(layout, () -> admin.call(AuthorityApi.HAND_OVER, new AuthorityApi.HandOver(keys.get())));
                 setup.deleteKeys();
             }
+            String edgeAdvice = setUpEdge(layout, admin);
             Optional<String> link = await(layout, () -> inviteOwner(admin));
             await(layout, () -> admin.call(AccessApi.ADD_GRANT,
                     new AccessApi.AddGrant(new AccessApi.NewGrant("user/" + owner, "owner", Resource.CLOUD.toString()))));
             AuthorityApi.NodeInvited next = await(layout, () -> admin.call(AuthorityApi.INVITE,
                     new AuthorityApi.InviteNode(new AuthorityApi.InvitationTerms(List.of(), ""))));
-            tell(layout, new NewCloud(domain, state.node()), link, next.token());
+            tell(layout, new NewCloud(domain, state.node(), edge), edgeAdvice, link, next.token());
             setup.complete(state);
         }
+    }
+
+    /** A repetition must ask for the same cloud. */
+    private String origin() {
+        return domain + edge.map(request -> " " + Sha256.of(request.changes(ConfigFactory.empty()).toString())).orElse("");
     }
 
     private SetupState stage(NodeLayout layout, SetupDirectory setup) throws IOException {
         NodeSpec node = given.over(given.spec(HostChoice::ofFounder).named(FIRST_NODE));
         checkMachine(layout, node, List.of());
-        NewCloud.Secrets secrets = new NewCloud(domain, node).secrets(Instant.now(), new SecureRandom());
+        if (edge.isPresent()) {
+            EdgeMachine machine = EdgeMachine.of(node, edge.get().virtualIp());
+            machine.check(false);
+            machine.checkThatAddressIsFree();
+        }
+        NewCloud.Secrets secrets = new NewCloud(domain, node, edge).secrets(Instant.now(), new SecureRandom());
         setup.saveKeys(secrets.authorities());
-        return setup.stage(new SetupState(SetupState.Phase.STAGED, true, domain, node, List.of()),
+        return setup.stage(new SetupState(SetupState.Phase.STAGED, true, origin(), node, List.of()),
                 files(layout, node, List.of(), secrets.admission(), secrets.nodeKey()));
     }
 
@@ -84,25 +105,31 @@ public final class InitCommand extends NewNodeCommand {
         }
     }
 
-    private void tell(NodeLayout layout, NewCloud cloud, Optional<String> link, String token) throws IOException {
+    private void tell(NodeLayout layout, NewCloud cloud, String edgeAdvice, Optional<String> link, String token)
+            throws IOException {
         NodeSpec node = cloud.founder();
-        String address = InetAddress.getByName(node.host()).getHostAddress();
+        Optional<String> virtualIp = edge.flatMap(EdgeRequest::virtualIp).map(InetAddress::getHostAddress);
+        String address = virtualIp.orElse(InetAddress.getByName(node.host()).getHostAddress());
+        List<String> dnsNames = NewCloud.dnsNames(domain);
+        String ports = edge.isPresent() ? edgeAdvice : "For the ports 80 and 443, public certificates and one address for all"
+                + " machines, give --standard-ports,\n--acme or --virtual-ip to 'init', or later to 'sudo lazuli expose'.\n";
         String browserCa = layout.cloudFile(NodeLayout.BROWSER_CA).toString();
         String masterKey = layout.cloudFile(MasterKeyFile.NAME).toString();
         String sudo = layout.system() ? "sudo " : "";
-        report(describe(layout, node).put("domain", domain).putPOJO("dnsNames", cloud.dnsNames()).put("browserCa", browserCa)
+        report(describe(layout, node).put("domain", domain).putPOJO("dnsNames", dnsNames).put("browserCa", browserCa)
                 .put("masterKey", masterKey).put("console", cloud.consoleUrl()).put("signIn", cloud.signInUrl())
-                .put("owner", owner).put("invitation", link.orElse(null)).put("token", token), """
+                .put("owner", owner).put("invitation", link.orElse(null)).put("token", token)
+                .put("virtualIp", virtualIp.orElse(null)), """
                 The cloud %s runs on %s at %s. It keeps one copy of its data until it has three machines.
                 %s
-
+                %s
                 1. Keep a copy of the master key off this machine. Without it the cloud's secrets cannot be read:
                      %s
-                2. Let these DNS names lead to this machine, and later to all:
+                2. Let these DNS names lead to %s:
                      %s
                    Until then, add this line to /etc/hosts where your browser runs:
                      %s
-                3. Import this CA into your browser as an authority. It vouches only for the domain and for localhost:
+                3. %s this CA into your browser as an authority. It vouches only for the domain and for localhost:
                      %scat %s > lazuli-ca.pem
                 4. Set the password of the user '%s' with this link, which works once. Then sign in at %s/
                      %s
@@ -113,8 +140,10 @@ public final class InitCommand extends NewNodeCommand {
 
                 The line below admits one machine. From a tar.gz, write bin/lazuli there.
                 Run this on the next machine within an hour. Keep it secret, because it is worth the whole cloud:
-                  %slazuli join %s""".formatted(domain, node.name(), node.host(), advice(), masterKey,
-                String.join(" ", cloud.dnsNames()), cloud.hostsLine(address), sudo, ShellQuoting.quoteIfNeeded(browserCa), owner,
+                  %slazuli join %s""".formatted(domain, node.name(), node.host(), advice(), ports, masterKey,
+                virtualIp.orElse("this machine, and later to all"), String.join(" ", dnsNames), cloud.hostsLine(address),
+                cloud.ordersCertificates() ? "Public certificates follow the DNS names. Until then, import" : "Import",
+                sudo, ShellQuoting.quoteIfNeeded(browserCa), owner,
                 cloud.consoleUrl(), link.orElse("(the password is set already)"), sudo, node.name(), sudo, sudo, token));
     }
 }

@@ -3,6 +3,8 @@ package io.lazuli.cli.install;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.command.GlobalOptions;
+import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.kernel.files.AdminTokenFile;
@@ -31,14 +33,31 @@ abstract class InstallCommand extends CloudCommand {
         if (!options().givenEndpoints().isEmpty()) {
             throw new CliException("this command works on this machine, and takes no --endpoint");
         }
-        Path directory = directory().root();
-        boolean named = options().givenData().isPresent() || !options().environment().getOrDefault("LAZULI_DATA", "").isBlank();
         try {
-            run(!named && System.getProperty("user.name").equals("root") ? NodeLayout.SYSTEM : NodeLayout.below(directory));
+            run(layoutOf(options(), directory().root()));
         } catch (IOException | UncheckedIOException e) {
             throw new CliException(e + "; correct that, and repeat the command");
         }
         return 0;
+    }
+
+    static NodeLayout layoutOf(GlobalOptions options, Path directory) {
+        boolean named = options.givenData().isPresent() || !options.environment().getOrDefault("LAZULI_DATA", "").isBlank();
+        return !named && System.getProperty("user.name").equals("root") ? NodeLayout.SYSTEM : NodeLayout.below(directory);
+    }
+
+    /** Serves the standard ports if the cloud uses them. Returns what the operator must know, in whole lines. */
+    final String setUpEdge(NodeLayout layout, AdminClient admin) throws IOException {
+        Optional<EdgeSetup> setup =
+                layout.system() ? EdgeSetup.of(new InstalledNode(layout.home(), options().environment())) : Optional.empty();
+        if (setup.isEmpty()) {
+            return "";
+        }
+        setup.get().machine().check(true);
+        progress("installing the service lazuli-edge");
+        String advice = setup.get().install();
+        setup.get().awaitReady(admin);
+        return advice;
     }
 
     final void warn(String warning) {

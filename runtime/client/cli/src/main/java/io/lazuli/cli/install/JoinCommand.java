@@ -8,6 +8,7 @@ import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Keyboard;
 import io.lazuli.kernel.config.TextEncoding;
 import io.lazuli.kernel.ports.PortTable;
+import io.lazuli.kernel.ports.StandardPorts;
 import io.lazuli.net.certificate.JoinToken;
 import io.lazuli.net.certificate.KeyProof;
 import io.lazuli.net.certificate.PrivateKeys;
@@ -50,13 +51,16 @@ public final class JoinCommand extends NewNodeCommand {
                 // A former node of this name may still count as drained.
                 await(layout, () -> admin.call(NodeApi.RESUME, new NodeApi.OfNode(node.name())));
             }
+            String edgeAdvice = setUpEdge(layout, admin);
             StatusApi.Status status = await(layout, () -> admin.call(StatusApi.STATUS));
             setup.complete(state);
             long storageNodes = status.nodes().stream().filter(one -> one.roles().contains(NodeSpec.STORAGE)).count();
             report(describe(layout, node).put("cloud", status.cloud()), node.name() + " at " + node.host()
                     + (state.phase() == SetupState.Phase.COMPLETE ? " had already joined" : " has joined") + " the cloud "
                     + status.cloud() + ", with the duties " + String.join(", ", node.duties()) + ".\n" + advice() + "\n"
-                    + (node.has(NodeSpec.EDGE) ? "Let the cloud's DNS names lead to this machine too.\n" : "")
+                    + edgeAdvice + (!node.has(NodeSpec.EDGE) ? "" : status.virtualIp() == null
+                            ? "Let the cloud's DNS names lead to this machine too.\n"
+                            : "It takes the virtual address " + status.virtualIp().address() + " when its holder fails.\n")
                     + (node.has(NodeSpec.COMPUTE) ? "Running instances spread to it after five minutes, or at once with '"
                             + layout.command("rebalance") + "'.\n" : "")
                     + (storageNodes < COPIES ? "The cloud survives the loss of a machine only with three storage nodes. '"
@@ -90,6 +94,10 @@ public final class JoinCommand extends NewNodeCommand {
             throw new CliException("the token names the fault domain " + invited.faultDomain() + "; leave out --fault-domain");
         }
         checkMachine(layout, invited, facts.peers());
+        if (facts.edge() != null && invited.has(NodeSpec.EDGE)) {
+            EdgeService.requireRoot(layout, ", or invite this machine with '--duties storage,compute'");
+            EdgeMachine.of(invited, StandardPorts.virtualIp(facts.edge().virtualIp())).check(false);
+        }
         cloud.check(invited);
         JoinApi.Admission admission = cloud.admit(invited);
         NodeSpec node = invited.named(admission.node());

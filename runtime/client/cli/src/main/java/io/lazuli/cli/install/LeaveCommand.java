@@ -94,6 +94,7 @@ public final class LeaveCommand extends InstallCommand {
             setup.save(state.in(SetupState.Phase.DELETED));
         }
         if (layout.system()) {
+            EdgeService.uninstall();
             new SystemInstallation(distribution()).uninstall();
         }
     }

@@ -1,6 +1,7 @@
 package io.lazuli.cli.install;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.ConfigFactory;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.fleet.AuthorityApi;
 import io.lazuli.api.fleet.JoinApi;
@@ -11,6 +12,7 @@ import io.lazuli.kernel.files.MasterKey;
 import io.lazuli.kernel.files.MasterKeyFile;
 import io.lazuli.kernel.ports.Port;
 import io.lazuli.kernel.ports.PortTable;
+import io.lazuli.kernel.ports.StandardPorts;
 import io.lazuli.net.certificate.CaDirectory;
 import io.lazuli.net.certificate.Identity;
 import io.lazuli.net.certificate.Issuer;
@@ -22,10 +24,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The names, keys and settings of a cloud that {@code init} founds. */
-record NewCloud(String domain, NodeSpec founder) {
+/**
+ * The names, keys and settings of a cloud that {@code init} founds.
+ *
+ * @param edge empty unless it serves at the ports 80 and 443
+ */
+record NewCloud(String domain, NodeSpec founder, Optional<EdgeRequest> edge) {
 
     private static final String ACCOUNT = "lazuli";
     private static final int ACCOUNT_KEY_BYTES = 64;
@@ -44,16 +52,17 @@ record NewCloud(String domain, NodeSpec founder) {
     }
 
     String signInUrl() {
-        return url("login", PortTable.IDENTITY);
+        return url("login", PortTable.IDENTITY, edge.isPresent());
     }
 
     String consoleUrl() {
-        return url("console", PortTable.CONSOLE);
+        return url("console", PortTable.CONSOLE, edge.filter(EdgeRequest::publicConsole).isPresent());
     }
 
     /** Some DNS servers let a wildcard stand for one label only. */
-    List<String> dnsNames() {
-        return Stream.of("", "blob.", "queue.", "table.", "web.").map(service -> "*." + service + domain).toList();
+    static List<String> dnsNames(String domain) {
+        return Stream.concat(Stream.of(domain), StandardPorts.STORAGE_LABELS.stream().map(label -> label + "." + domain))
+                .map("*."::concat).toList();
     }
 
     String hostsLine(String address) {
@@ -81,15 +90,22 @@ record NewCloud(String domain, NodeSpec founder) {
         ObjectNode file = ApiJson.object().put("revision", 0);
         ObjectNode settings = file.putObject("settings").put("lazuli.cloud.name", name.replaceAll("^-+|-+$", ""))
                 .put("lazuli.mode", "production").put("lazuli.cloud.domain", domain).put("lazuli.tls.nodes", "required")
-                .put("lazuli.tls.clients", "required").put("lazuli.tls.gateway", "optional")
-                .put("lazuli.identity.url", signInUrl()).put("lazuli.webdav.url", url("webdav", PortTable.WEBDAV));
-        settings.putArray("lazuli.admin.console-origins").add(consoleUrl());
+                .put("lazuli.tls.clients", "required").put("lazuli.tls.gateway", ordersCertificates() ? "required" : "optional")
+                .put("lazuli.identity.url", signInUrl()).put("lazuli.webdav.url", url("webdav", PortTable.WEBDAV, false));
+        List<String> origins = List.of(url("console", PortTable.CONSOLE, false));
+        settings.putPOJO(EdgeRequest.CONSOLE_ORIGINS, origins);
+        edge.ifPresent(request -> request.changes(ConfigFactory.parseMap(
+                Map.of("lazuli.cloud.domain", domain, EdgeRequest.CONSOLE_ORIGINS, origins))).forEach(settings::putPOJO));
         settings.putArray("lazuli.accounts").addObject().put("name", ACCOUNT)
                 .put("key1", Base64.getEncoder().encodeToString(accountKey));
         return file.toPrettyString() + "\n";
     }
 
-    private String url(String label, Port port) {
-        return "https://" + label + "." + domain + ":" + founder.number(port);
+    boolean ordersCertificates() {
+        return edge.flatMap(EdgeRequest::contact).isPresent();
+    }
+
+    private String url(String label, Port port, boolean atStandardPort) {
+        return "https://" + label + "." + domain + (atStandardPort ? "" : ":" + founder.number(port));
     }
 }

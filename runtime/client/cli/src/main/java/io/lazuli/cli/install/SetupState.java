@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * How far the node of this machine has come. It exists from the moment at which all of the node's files are staged.
  *
- * @param origin the domain that {@code init} was given, or the pin of the token of {@code join}
+ * @param origin the domain that {@code init} was given with a digest of its {@link EdgeOptions},
+ *     or the pin of the token of {@code join}
  * @param endpoints of other nodes' management APIs
  */
 record SetupState(Phase phase, boolean founder, String origin, NodeSpec node, List<String> endpoints) {

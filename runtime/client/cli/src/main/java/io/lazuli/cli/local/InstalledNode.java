@@ -127,6 +127,11 @@ public record InstalledNode(Path directory, Map<String, String> shell) {
         });
     }
 
+    /** What the node would start with now. It lacks most defaults. */
+    public Config config() {
+        return read((own, files) -> resolved(own, files.next()));
+    }
+
     /** The file of the cloud's roots. */
     public Optional<Path> ca() {
         return read((own, files) -> TlsSettings.authoritiesOf(resolved(own, SettingsFile.EMPTY)));

@@ -25,11 +25,11 @@ import java.util.TreeMap;
  * @param overridden by node, the keys for which its own file has another value
  * @param problems by node, why it cannot take the settings
  */
-record SettingsSurvey(long revision, List<CloudSetting> settings, List<String> restart, List<String> behind,
+public record SettingsSurvey(long revision, List<CloudSetting> settings, List<String> restart, List<String> behind,
         Map<String, List<String>> overridden, Map<String, String> problems) {
 
     /** Each node fetches the settings before it answers. */
-    static SettingsSurvey ask(AdminClient admin, CloudSettings kept) {
+    public static SettingsSurvey ask(AdminClient admin, CloudSettings kept) {
         SortedMap<String, Optional<NodeSettingsState>> states = new TreeMap<>();
         if (kept.revision() > 0 || kept.settings().stream().anyMatch(setting -> setting.value() != null)) {
             StatusApi.Status status = admin.call(StatusApi.STATUS);

@@ -27,7 +27,7 @@ public final class RestartNodeCommand extends RolloutCall {
     private CommandSpec command;
 
     @Override
-    Reply<UpgradeStatus> begin(AdminClient admin) {
+    protected Reply<UpgradeStatus> begin(AdminClient admin) {
         if (all == (name != null) || (name != null && name.isBlank())) {
             throw new ParameterException(command.commandLine(), "give either the name of a node or --all");
         }

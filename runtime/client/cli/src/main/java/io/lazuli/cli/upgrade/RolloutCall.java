@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
 /** A command that begins a rollout and follows it. The rollout goes on if the command ends. */
-abstract class RolloutCall extends ServiceCall {
+public abstract class RolloutCall extends ServiceCall {
 
     static final String SUBJECT = "upgrades or restarts by command";
 
@@ -25,38 +25,42 @@ abstract class RolloutCall extends ServiceCall {
     /** Beyond its timeout, a node needs time for its stop and for the start of its previous version. */
     private static final Duration RESTART_ALLOWANCE = Duration.ofMinutes(4);
 
-    final String id = UUID.randomUUID().toString();
+    protected final String id = UUID.randomUUID().toString();
 
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = UpgradeApi.DEFAULT_TIMEOUT_SECONDS,
             converter = NumberOptions.Seconds.class,
             description = "For each node to come back, and for each wait until the cloud is whole (default: ${DEFAULT-VALUE}).")
-    int timeoutSeconds;
+    protected int timeoutSeconds;
 
     @Option(names = "--no-wait", description = "Return when the cloud has begun.")
-    boolean noWait;
+    protected boolean noWait;
 
-    RolloutCall() {
+    protected RolloutCall() {
         super(SUBJECT);
     }
 
-    abstract Reply<UpgradeStatus> begin(AdminClient admin);
+    protected abstract Reply<UpgradeStatus> begin(AdminClient admin);
 
     /** Gets each status of the running rollout. */
     void onProgress(AdminClient admin, UpgradeStatus status) {}
 
     @Override
-    protected final void run() {
-        AdminClient admin = adminOfCloud();
+    protected void run() {
+        print(rollOut(adminOfCloud()), json, UpgradeText::of);
+    }
+
+    /** Begins the rollout, and returns its last status. It fails if the rollout has stopped. */
+    protected final Reply<UpgradeStatus> rollOut(AdminClient admin) {
         Reply<UpgradeStatus> begun = begin(admin);
         Reply<UpgradeStatus> last = noWait ? begun : follow(admin, begun);
         if (last.value().rollout().phase().equals("stopped")) {
             throw new CliException(UpgradeText.failure(last.value()));
         }
-        print(last, json, UpgradeText::of);
+        return last;
     }
 
     /** Repeats an order while the cloud refuses it for a reason that may pass. */
-    final Reply<UpgradeStatus> order(Supplier<Reply<UpgradeStatus>> request) {
+    protected final Reply<UpgradeStatus> order(Supplier<Reply<UpgradeStatus>> request) {
         long beganNanos = System.nanoTime();
         while (true) {
             try {

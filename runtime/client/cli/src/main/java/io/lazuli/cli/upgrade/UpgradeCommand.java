@@ -54,7 +54,7 @@ public final class UpgradeCommand extends RolloutCall {
     private CommandSpec command;
 
     @Override
-    Reply<UpgradeStatus> begin(AdminClient admin) {
+    protected Reply<UpgradeStatus> begin(AdminClient admin) {
         if (archive == null) {
             throw new ParameterException(command.commandLine(), "name an archive, or one of status, finish and rollback");
         }
@@ -192,7 +192,7 @@ public final class UpgradeCommand extends RolloutCall {
         private boolean force;
 
         @Override
-        Reply<UpgradeStatus> begin(AdminClient admin) {
+        protected Reply<UpgradeStatus> begin(AdminClient admin) {
             return order(() -> admin.ask(UpgradeApi.ROLLBACK, new UpgradeApi.RollBackUpgrade(id, force, timeoutSeconds)));
         }
     }

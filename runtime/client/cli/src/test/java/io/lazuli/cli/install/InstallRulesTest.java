@@ -88,7 +88,8 @@ class InstallRulesTest {
     @Test
     void browsersGetACaForTheDomainAloneAndEverySettingOfInitIsShared() throws IOException {
         JoinApi.Admission founded =
-                new NewCloud("cloud.example.org", COMPUTER).secrets(Instant.EPOCH, new SecureRandom()).admission();
+                new NewCloud("cloud.example.org", COMPUTER, Optional.empty())
+                        .secrets(Instant.EPOCH, new SecureRandom()).admission();
         Issuer issuer = new Issuer(Identity.parse(founded.browserIssuer()));
         assertTrue(issuer.permits("login.cloud.example.org"));
         assertFalse(issuer.permits("example.org"));

@@ -7,6 +7,7 @@ import io.lazuli.api.fleet.AuthorityApi.NodeInvited;
 import io.lazuli.api.fleet.JoinApi;
 import io.lazuli.api.fleet.JoinApi.Admission;
 import io.lazuli.api.fleet.JoinApi.Applicant;
+import io.lazuli.api.fleet.JoinApi.JoinEdge;
 import io.lazuli.api.fleet.JoinApi.JoinFacts;
 import io.lazuli.api.fleet.JoinApi.JoinPeer;
 import io.lazuli.api.fleet.JoinApi.JoinProof;
@@ -21,6 +22,7 @@ import io.lazuli.kernel.files.AdminTokenFile;
 import io.lazuli.kernel.files.MasterKey;
 import io.lazuli.kernel.files.MasterKeyFile;
 import io.lazuli.kernel.ports.PortTable;
+import io.lazuli.kernel.ports.StandardPorts;
 import io.lazuli.net.certificate.Certificates;
 import io.lazuli.net.certificate.JoinToken;
 import io.lazuli.net.certificate.KeyProof;
@@ -29,6 +31,7 @@ import io.lazuli.net.certificate.RevokedSerials;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.ServiceContext;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
@@ -116,7 +119,9 @@ record Admissions(ServiceContext node, CaStateStore store, RandomGenerator rando
         }
         Map<String, String> unreachable = probe(applicant);
         return new JoinFacts(node.place().cloudName(), node.place().id().value(), node.machineClock().epochMillis(),
-                node.formatLevel().current(), invitation.duties(), invitation.faultDomain(), peers, unreachable);
+                node.formatLevel().current(), invitation.duties(), invitation.faultDomain(), peers, unreachable,
+                StandardPorts.of(node.config())
+                        .map(ports -> new JoinEdge(ports.virtualIp().map(InetAddress::getHostAddress).orElse(""))).orElse(null));
     }
 
     @Override
