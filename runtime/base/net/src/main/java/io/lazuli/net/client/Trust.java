@@ -15,30 +15,42 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Whom a client trusts: the JVM's roots, and those in some files. Nothing is read before the first handshake, and a file is read
- * again when it has changed. Any thread.
+ * Whom a client trusts: the JVM's roots, given ones, and those in some files. Nothing is read before the first handshake, and a
+ * file is read again when it has changed. Any thread.
  */
 public final class Trust extends X509ExtendedTrustManager {
 
     public static final Trust PUBLIC_ROOTS = new Trust(List.of());
 
     private final List<Path> files;
+    private final List<X509Certificate> given;
     private List<X509Certificate> added = List.of();
     private X509ExtendedTrustManager manager;
 
     /** @param files of certificates, as PEM or DER */
     public Trust(List<Path> files) {
+        this(files, List.of());
+    }
+
+    private Trust(List<Path> files, List<X509Certificate> given) {
         this.files = List.copyOf(files);
+        this.given = given;
     }
 
     /** The same and one file more. */
     public Trust and(Optional<Path> file) {
-        return file.isEmpty() ? this : new Trust(Stream.concat(files.stream(), file.stream()).distinct().toList());
+        return file.isEmpty() ? this : new Trust(Stream.concat(files.stream(), file.stream()).distinct().toList(), given);
+    }
+
+    /** The same and these roots. */
+    public Trust andRoots(List<X509Certificate> roots) {
+        return new Trust(files, Stream.concat(given.stream(), roots.stream()).toList());
     }
 
     /** All roots as they are now, for a client that takes no trust manager. */
     public List<X509Certificate> roots() throws IOException {
         List<X509Certificate> roots = new ArrayList<>(List.of(KeyStores.trustingDefaults().getAcceptedIssuers()));
+        roots.addAll(given);
         for (Path file : files) {
             roots.addAll(Pem.certificatesOf(file));
         }
@@ -46,7 +58,7 @@ public final class Trust extends X509ExtendedTrustManager {
     }
 
     boolean addsRoots() {
-        return !files.isEmpty();
+        return !files.isEmpty() || !given.isEmpty();
     }
 
     private interface Check {
@@ -55,7 +67,7 @@ public final class Trust extends X509ExtendedTrustManager {
 
     /** A file that cannot be read takes no trust away, and is named if the check fails. */
     private void check(Check check) throws CertificateException {
-        List<X509Certificate> read = new ArrayList<>();
+        List<X509Certificate> read = new ArrayList<>(given);
         List<String> problems = new ArrayList<>();
         for (Path file : files) {
             try {

@@ -57,6 +57,7 @@ public final class ServerCertificates {
     private final SequencedMap<ContextKey, SslContext> contexts = new LinkedHashMap<>();
     private volatile CertificateChoice choice = CertificateChoice.NONE;
     private volatile Supplier<Set<String>> routedHosts = Set::of;
+    private volatile Predicate<String> isCloudName = host -> false;
     private volatile boolean awaitsOrdered;
     private volatile Set<String> renewedHosts = Set.of();
     private volatile Optional<String> acmeThumbprint = Optional.empty();
@@ -91,6 +92,11 @@ public final class ServerCertificates {
     /** @param hosts those that the gateway routes, with the wildcards. Each handshake asks for them */
     public void useRoutes(Supplier<Set<String>> hosts) {
         routedHosts = hosts;
+    }
+
+    /** @param names those of the cloud itself. What ACME has given for them is shown at no port of a deployment */
+    public void reserveOrdered(Predicate<String> names) {
+        isCloudName = names;
     }
 
     /** Says whether certificates of ACME may be stored that this node has not read yet. */
@@ -150,6 +156,7 @@ public final class ServerCertificates {
         Instant now = Instant.ofEpochMilli(clock.epochMillis());
         CertificateChoice known = choice;
         Predicate<Identity> usable = identity -> !known.node().map(Identity::chain).equals(Optional.of(identity.chain()))
+                && !(isCloudName.test(host) && identity.equals(known.ordered().get(host)))
                 && reservedHosts.stream().noneMatch(reserved -> Certificates.covers(identity.certificate(), reserved));
         Optional<Identity> chosen = Certificates.isWildcard(host) ? Optional.empty()
                 : known.givenOnlyFor(host, now, usable).or(() -> issue(host, now).filter(usable));

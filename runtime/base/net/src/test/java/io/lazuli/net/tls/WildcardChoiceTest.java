@@ -73,6 +73,17 @@ class WildcardChoiceTest {
     }
 
     @Test
+    void aDeploymentsOwnPortGetsNoOrderedCertificateOfTheCloudsNames() throws IOException {
+        String webdav = "webdav.example.test";
+        Identity own = CA.issuer().issueToServer(webdav, NOW);
+        certificates.useOrdered(Map.of(webdav, own, SHOP, CA.issuer().issueToServer(SHOP, NOW)), Set.of(), "");
+        certificates.reserveOrdered(webdav::equals);
+        assertEquals(Optional.empty(), certificates.contextOnlyFor(webdav, Set.of()));
+        assertTrue(certificates.contextOnlyFor(SHOP, Set.of()).isPresent());
+        assertEquals(Optional.of(own), certificates.choose(webdav));
+    }
+
+    @Test
     void theCloudsCaSignsOnceForAWildcardRouteIfClientsWouldBelieveIt() throws Exception {
         certificates.useFiles(List.of(), Optional.of(CA.issuer()), Optional.empty());
         certificates.useRoutes(() -> Set.of(WILDCARD, SHOP, "*.other.test", "*.localhost"));

@@ -33,24 +33,26 @@ final class AcmeOrders implements Lease {
     private final AcmeSettings settings;
     private final AcmeDocuments documents;
     private final Supplier<WantedHosts> wanted;
+    private final DnsCheck dns;
     private final Trust trust;
     private final Clock clock;
     private final String server;
-    private final long startedMillis;
+    private final OrderSchedule schedule;
     /** Of the keyring, when the stored keys were last looked at. */
     private int mendedGeneration;
     private boolean lastOrderFailed;
 
-    AcmeOrders(AcmeSettings settings, AcmeDocuments documents, Supplier<WantedHosts> wanted, Trust trust, Clock clock,
-            NodeId node) {
+    AcmeOrders(AcmeSettings settings, AcmeDocuments documents, Supplier<WantedHosts> wanted, DnsCheck dns, Trust trust,
+            Clock clock, NodeId node) {
         this.node = node;
         this.settings = settings;
         this.documents = documents;
         this.wanted = wanted;
-        this.trust = trust.and(settings.ca());
+        this.dns = dns;
+        this.trust = trust.and(settings.ca()).andRoots(settings.roots());
         this.clock = clock;
-        this.startedMillis = clock.epochMillis();
         this.server = UUID.nameUUIDFromBytes(settings.directory().toString().getBytes(StandardCharsets.UTF_8)).toString();
+        this.schedule = new OrderSchedule(server, clock.epochMillis(), settings.retries().delayMillis(1));
     }
 
     @Override
@@ -67,18 +69,21 @@ final class AcmeOrders implements Lease {
             mendedGeneration = generation;
             return Optional.empty();
         }
-        Set<String> hosts = wanted.get().toOrder(stored.get(), nowMillis);
+        WantedHosts names = wanted.get();
+        Set<String> hosts = names.toOrder(stored.get(), nowMillis);
         forget(stored.get().obsolete(hosts, nowMillis));
         long ageMillis = Math.abs(nowMillis - stored.get().account().madeAtMillis());
         long edgesMillis = INTERVALS_FOR_EDGES * settings.checkInterval().toMillis();
         Set<String> orderable = hosts.stream().filter(settings::canOrder).collect(Collectors.toSet());
+        dns.refresh(schedule.waiting(stored.get(), names, orderable, nowMillis), nowMillis);
         // After a failure the other nodes go first, because their hook or external account may be the one that works.
-        Optional<String> due = stored.get().due(orderable, server, startedMillis, nowMillis - (lastOrderFailed ? edgesMillis : 0))
+        Optional<String> due = schedule
+                .due(stored.get(), names, orderable, dns::of, nowMillis - (lastOrderFailed ? edgesMillis : 0))
                 .filter(host -> ageMillis >= edgesMillis);
         String run = UUID.randomUUID().toString();
         return due.flatMap(host -> Optional.of(documents.change(state ->
-                state.due(Set.of(host), server, startedMillis, nowMillis).isEmpty()
-                ? state : state.begun(run, host, server, settings.retries(), nowMillis)))
+                schedule.due(state, names, Set.of(host), dns::of, nowMillis).isEmpty() ? state
+                : state.begun(run, host, server, dns.missingRecord(host).isPresent(), settings.retries(), clock.epochMillis())))
                 .filter(state -> state.runner().equals(run)).map(state -> new Ordering(run, host, state.account())));
     }
 

@@ -1,14 +1,18 @@
 package io.lazuli.certs.acme;
 
 import com.typesafe.config.Config;
+import io.lazuli.api.Name;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.kernel.config.Redactor;
 import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.net.certificate.Certificates;
+import io.lazuli.net.certificate.Pem;
 import io.lazuli.net.tls.TlsMode;
 import io.lazuli.net.tls.TlsSettings;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
@@ -19,10 +23,17 @@ import java.util.regex.Pattern;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
-/** {@code lazuli.tls.acme}, which {@code reference.conf} explains. */
-record AcmeSettings(URI directory, Optional<String> contact, Optional<Path> ca, Backoff retries, Duration checkInterval,
-        Optional<DnsHook> dnsHook, Optional<ExternalAccount> externalAccount) {
+/**
+ * {@code lazuli.tls.acme}, which {@code reference.conf} explains.
+ *
+ * @param roots of {@code ca-pem}; none if there is a {@code ca}
+ */
+record AcmeSettings(URI directory, Optional<String> contact, Optional<Path> ca, List<X509Certificate> roots,
+        List<String> storageAccounts, Backoff retries, Duration checkInterval, Optional<DnsHook> dnsHook,
+        Optional<ExternalAccount> externalAccount) {
 
+    /** Their names must fit into the state beside {@link AcmeState#MAX_HOSTS} others. */
+    private static final int MAX_STORAGE_ACCOUNTS = 50;
     private static final long MAX_PAUSE_MILLIS = Duration.ofHours(12).toMillis();
     private static final long MAX_DNS_WAIT_MILLIS = Duration.ofMinutes(30).toMillis();
     /** The hook gets no other variable of the node, because they may hold its secrets. */
@@ -40,6 +51,8 @@ record AcmeSettings(URI directory, Optional<String> contact, Optional<Path> ca, 
     /** Empty without a directory. */
     static Optional<AcmeSettings> of(Config config) {
         SettingsReader keys = new SettingsReader(config).under("lazuli.tls.acme");
+        List<X509Certificate> roots = readRoots(keys);
+        List<String> storageAccounts = readStorageAccounts(keys);
         String directory = keys.stringOrEmpty("directory").strip();
         if (directory.isEmpty()) {
             return Optional.empty();
@@ -54,8 +67,9 @@ record AcmeSettings(URI directory, Optional<String> contact, Optional<Path> ca, 
         if (!contact.isEmpty() && !contact.matches("[A-Za-z0-9._+-]+@[A-Za-z0-9.-]+")) {
             throw keys.wrong("contact", "must be one mail address");
         }
+        Optional<Path> ca = TlsSettings.path(config, "lazuli.tls.acme.ca");
         return Optional.of(new AcmeSettings(URI.create(directory), Optional.of(contact).filter(text -> !text.isEmpty()),
-                TlsSettings.path(config, "lazuli.tls.acme.ca"),
+                ca, ca.isPresent() ? List.of() : roots, storageAccounts,
                 Backoff.exponential(keys.millisIn("retry-after", 1_000, MAX_PAUSE_MILLIS), MAX_PAUSE_MILLIS),
                 Duration.ofMillis(keys.millisIn("check-interval", 100, 60_000)),
                 TlsSettings.path(config, "lazuli.tls.acme.dns-hook").map(program -> readDnsHook(program, keys, config)),
@@ -65,6 +79,27 @@ record AcmeSettings(URI directory, Optional<String> contact, Optional<Path> ca, 
     /** Whether this node can answer the challenge for that name. */
     boolean canOrder(String host) {
         return dnsHook.isPresent() || !Certificates.isWildcard(host);
+    }
+
+    private static List<X509Certificate> readRoots(SettingsReader keys) {
+        String text = keys.stringOrEmpty("ca-pem");
+        if (text.contains("PRIVATE KEY")) {
+            throw keys.wrong("ca-pem", "must hold no private key, because the cloud's settings show it");
+        }
+        try {
+            return text.isBlank() ? List.of() : Pem.parse(text);
+        } catch (IOException e) {
+            throw keys.wrong("ca-pem", "must be certificates as PEM: " + e.getMessage());
+        }
+    }
+
+    private static List<String> readStorageAccounts(SettingsReader keys) {
+        List<String> accounts = keys.strings("storage-accounts");
+        if (accounts.size() > MAX_STORAGE_ACCOUNTS || !accounts.stream().allMatch(name -> name.matches(Name.ACCOUNT.pattern()))) {
+            throw keys.wrong("storage-accounts",
+                    "must be at most " + MAX_STORAGE_ACCOUNTS + " names of accounts, each of 3 to 24 characters: a-z and 0-9");
+        }
+        return accounts;
     }
 
     private static DnsHook readDnsHook(Path program, SettingsReader keys, Config config) {

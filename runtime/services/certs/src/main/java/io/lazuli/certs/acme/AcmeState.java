@@ -5,12 +5,9 @@ import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.net.certificate.Certificates;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -20,9 +17,10 @@ import java.util.stream.Collectors;
  */
 record AcmeState(Account account, String runner, long leaseEndMillis, Map<String, Host> hosts) {
 
-    /** So that the state fits into one document, with the longest names and errors. */
+    /** So that the state fits into one document, with the longest names and errors, and with the cloud's own names. */
     static final int MAX_HOSTS = 1_000;
     static final long LEASE_MILLIS = Duration.ofMinutes(2).toMillis();
+    static final long WRONG_DNS_PAUSE_MILLIS = Duration.ofHours(1).toMillis();
 
     private static final int MAX_ERROR_CHARS = 300;
     private static final int RENEW_WHEN_PART_IS_LEFT = 3;
@@ -48,10 +46,13 @@ record AcmeState(Account account, String runner, long leaseEndMillis, Map<String
      * @param serial of its certificate; empty while it has none
      * @param server the directory that was asked last, at {@code askedMillis}
      * @param error of the last order; empty if that has succeeded
+     * @param wrongDns whether the last order has failed while DNS looked wrong, so that a right record ends the pause. Older
+     *     nodes drop it, and then the pause runs out
      */
-    record Host(String serial, long endMillis, String server, long askedMillis, long dueMillis, int failures, String error) {
+    record Host(String serial, long endMillis, String server, long askedMillis, long dueMillis, int failures, String error,
+            boolean wrongDns) {
 
-        static final Host NEW = new Host("", 0, "", 0, 0, 0, "");
+        static final Host NEW = new Host("", 0, "", 0, 0, 0, "", false);
     }
 
     /** Whether a CA can check that name. */
@@ -60,27 +61,18 @@ record AcmeState(Account account, String runner, long leaseEndMillis, Map<String
     }
 
     /**
-     * The host that has waited longest for its order, unless an order is under way. A node that was started with another server
-     * since the last order asks that at once, as after a trial with a staging server. Nodes that disagree do so only once.
-     * Of new names the wildcards go first, which spares the orders of the hosts below them.
+     * The order counts as failed until it has ended. So a node that dies of it again and again does not flood the server.
+     * When DNS has turned right, the failures before count as one.
      */
-    Optional<String> due(Set<String> wanted, String server, long startedMillis, long nowMillis) {
-        if (isOrdering(nowMillis)) {
-            return Optional.empty();
-        }
-        ToLongFunction<String> dueMillis = host ->
-                of(host).server().equals(server) || of(host).askedMillis() >= startedMillis ? of(host).dueMillis() : 0;
-        return wanted.stream().filter(this::hasRoomFor)
-                .filter(host -> dueMillis.applyAsLong(host) <= nowMillis)
-                .min(Comparator.comparingLong(dueMillis).thenComparing(Comparator.naturalOrder()));
+    AcmeState begun(String run, String host, String server, boolean wrongDns, Backoff retries, long nowMillis) {
+        Host before = of(host);
+        int failures = (!before.server().equals(server) ? 0 : before.wrongDns() && !wrongDns ? 1 : before.failures()) + 1;
+        return with(run, nowMillis + LEASE_MILLIS, host, new Host(before.serial(), before.endMillis(), server, nowMillis,
+                nowMillis + pauseMillis(failures, wrongDns, retries), failures, before.error(), wrongDns));
     }
 
-    /** The order counts as failed until it has ended. So a node that dies of it again and again does not flood the server. */
-    AcmeState begun(String run, String host, String server, Backoff retries, long nowMillis) {
-        Host before = of(host);
-        int failures = (before.server().equals(server) ? before.failures() : 0) + 1;
-        return with(run, nowMillis + LEASE_MILLIS, host, new Host(before.serial(), before.endMillis(), server, nowMillis,
-                nowMillis + retries.delay(failures).toMillis(), failures, before.error()));
+    private static long pauseMillis(int failures, boolean wrongDns, Backoff retries) {
+        return Math.max(retries.delayMillis(Math.max(1, failures)), wrongDns ? WRONG_DNS_PAUSE_MILLIS : 0);
     }
 
     AcmeState renewed(String run, long nowMillis) {
@@ -90,10 +82,11 @@ record AcmeState(Account account, String runner, long leaseEndMillis, Map<String
     /** @param retryAfterMillis when the server wants to be asked again; 0 if it has not said */
     AcmeState failed(String run, String host, String error, long retryAfterMillis, Backoff retries, long nowMillis) {
         Host before = of(host);
-        long dueMillis = Math.max(retryAfterMillis, nowMillis + retries.delay(Math.max(1, before.failures())).toMillis());
-        String shown = error.replaceAll("[^ -~]", " ");
+        long dueMillis = Math.max(retryAfterMillis, nowMillis + pauseMillis(before.failures(), before.wrongDns(), retries));
+        String shown = error.replaceAll("[^ -~]", " ").replace('"', '\'').replace('\\', '/');
         return !runner.equals(run) ? this : with("", 0, host, new Host(before.serial(), before.endMillis(), before.server(),
-                nowMillis, dueMillis, before.failures(), shown.substring(0, Math.min(shown.length(), MAX_ERROR_CHARS))));
+                nowMillis, dueMillis, before.failures(), shown.substring(0, Math.min(shown.length(), MAX_ERROR_CHARS)),
+                before.wrongDns() && retryAfterMillis <= nowMillis));
     }
 
     /** A certificate counts also if its order has lost the lease. A server that backdates far gets no order at once. */
@@ -101,7 +94,7 @@ record AcmeState(Account account, String runner, long leaseEndMillis, Map<String
         long endMillis = certificate.getNotAfter().toInstant().toEpochMilli();
         long beginMillis = Math.max(certificate.getNotBefore().toInstant().toEpochMilli(), nowMillis);
         Host served = new Host(Certificates.serial(certificate), endMillis, server, nowMillis,
-                endMillis - (endMillis - beginMillis) / RENEW_WHEN_PART_IS_LEFT, 0, "");
+                endMillis - (endMillis - beginMillis) / RENEW_WHEN_PART_IS_LEFT, 0, "", false);
         return runner.equals(run) ? with("", 0, host, served) : with(runner, leaseEndMillis, host, served);
     }
 
@@ -125,7 +118,8 @@ record AcmeState(Account account, String runner, long leaseEndMillis, Map<String
     /** With another account, and with an order due for each host. The present certificates serve until then. */
     AcmeState afterTheft(Account fresh) {
         Map<String, Host> due = new TreeMap<>(hosts);
-        due.replaceAll((name, host) -> new Host(host.serial(), host.endMillis(), host.server(), host.askedMillis(), 0, 0, ""));
+        due.replaceAll((name, host) ->
+                new Host(host.serial(), host.endMillis(), host.server(), host.askedMillis(), 0, 0, "", false));
         return new AcmeState(fresh, runner, leaseEndMillis, due);
     }
 

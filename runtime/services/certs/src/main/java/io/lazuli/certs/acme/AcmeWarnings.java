@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Warns of orders that fail, and of wildcards that no node orders. One thread. */
+/** Warns of orders that fail, of the records that they lack, and of wildcards that no node orders. One thread. */
 final class AcmeWarnings {
 
     /** A node with a DNS hook would have begun a due order long before so many checks have found none under way. */
@@ -19,30 +19,40 @@ final class AcmeWarnings {
 
     private final NodeWarnings warnings;
     private final boolean hasDnsHook;
+    private final DnsCheck dns;
     private long lastWildcardOrderMillis;
     private int idleChecks;
 
-    AcmeWarnings(NodeWarnings warnings, boolean hasDnsHook) {
+    AcmeWarnings(NodeWarnings warnings, boolean hasDnsHook, DnsCheck dns) {
         this.warnings = warnings;
         this.hasDnsHook = hasDnsHook;
+        this.dns = dns;
     }
 
     /** @param unreadable why stored certificates cannot be used, by their hosts */
-    void check(AcmeState state, Set<String> wanted, Map<String, String> unreadable, long nowMillis) {
+    void check(AcmeState state, WantedHosts names, Map<String, String> unreadable, long nowMillis) {
+        Set<String> wanted = names.toOrder(state, nowMillis);
         SortedMap<String, String> problems = new TreeMap<>();
         for (String host : wanted) {
             if (!state.of(host).error().isEmpty()) {
                 problems.put(host, state.of(host).error());
-            } else if (!state.hasRoomFor(host)) {
+            } else if (!names.hasRoomFor(host, state)) {
                 problems.put(host, "a cloud orders for at most " + AcmeState.MAX_HOSTS + " hosts");
             }
         }
+        SortedMap<String, String> records = new TreeMap<>();
+        problems.keySet().forEach(host -> dns.missingRecord(host).ifPresent(record -> records.put(host, record)));
+        show("acme-dns", "DNS does not seem to lead to this cloud, and ACME has given no new certificate for ",
+                records.keySet().stream().map(host -> described(host, problems.get(host))).toList(),
+                "make the DNS record " + named(records.values().stream().distinct().toList())
+                        + " (behind NAT or a load balancer, with the public address); until then the cloud tries at most hourly");
+        problems.keySet().removeAll(records.keySet());
         unreadable.forEach((host, reason) ->
                 problems.merge(host, "its stored certificate cannot be used: " + reason, (one, other) -> other + ", " + one));
         // The doctor takes what follows the first semicolon for the remedy.
         Map<Boolean, List<String>> byWildcard = problems.keySet().stream().collect(Collectors.partitioningBy(
                 Certificates::isWildcard,
-                Collectors.mapping(host -> host + " (" + problems.get(host).replace("; ", ", ") + ")", Collectors.toList())));
+                Collectors.mapping(host -> described(host, problems.get(host)), Collectors.toList())));
         show("acme", "ACME has given no new certificate for ", byWildcard.get(false),
                 "the cloud tries again, and port 80 of each host must lead to the gateway");
         show("acme-wildcards", "ACME has given no new certificate for ", byWildcard.get(true),
@@ -70,9 +80,16 @@ final class AcmeWarnings {
         if (hosts.isEmpty()) {
             warnings.clear(cause);
         } else {
-            warnings.raise(cause, problem + hosts.stream().limit(MAX_NAMED_HOSTS).collect(Collectors.joining(", "))
-                    + (hosts.size() > MAX_NAMED_HOSTS ? " and " + (hosts.size() - MAX_NAMED_HOSTS) + " more" : "")
-                    + "; " + remedy, NodeWarnings.Scope.CLOUD);
+            warnings.raise(cause, problem + named(hosts) + "; " + remedy, NodeWarnings.Scope.CLOUD);
         }
+    }
+
+    private static String described(String host, String problem) {
+        return host + " (" + problem.replace("; ", ", ") + ")";
+    }
+
+    private static String named(List<String> all) {
+        return all.stream().limit(MAX_NAMED_HOSTS).collect(Collectors.joining(", "))
+                + (all.size() > MAX_NAMED_HOSTS ? " and " + (all.size() - MAX_NAMED_HOSTS) + " more" : "");
     }
 }

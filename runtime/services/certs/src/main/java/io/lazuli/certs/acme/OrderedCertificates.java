@@ -56,7 +56,7 @@ final class OrderedCertificates implements Runnable {
         }
         Set<String> renewed = hosts.toOrder(state, nowMillis);
         served.useOrdered(ordered, renewed, state.account().thumbprint());
-        warnings.check(state, renewed, unreadable, nowMillis);
+        warnings.check(state, hosts, unreadable, nowMillis);
     }
 
     /** @param known null if there is none */

@@ -10,10 +10,12 @@ import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.kernel.ports.StandardPorts;
 import io.lazuli.net.certificate.Certificates;
 import io.lazuli.net.certificate.Identity;
 import io.lazuli.net.certificate.Issuer;
 import io.lazuli.net.certificate.Pem;
+import io.lazuli.net.client.HostLookup;
 import io.lazuli.net.tls.CloudTls;
 import io.lazuli.net.tls.TlsSettings;
 import io.lazuli.service.keys.Keyring;
@@ -24,6 +26,7 @@ import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Pebble;
 import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -62,6 +65,10 @@ class AcmeOrdersTest {
     private final AcmeDocuments documents = new AcmeDocuments(new MemoryDocuments(new HashMap<>()), Keyring.NONE);
     private final Set<String> routed = new HashSet<>(Set.of(WILDCARD));
     private final Set<String> ofPorts = new HashSet<>();
+    private final Set<String> own = new HashSet<>();
+    private final Map<String, List<InetAddress>> records = new HashMap<>();
+    private Optional<StandardPorts> ports = Optional.empty();
+    private volatile int challengeStatus = 200;
     private HttpServer gateway;
     private Pebble pebble;
 
@@ -72,7 +79,7 @@ class AcmeOrdersTest {
         gateway = HttpServer.create(new InetSocketAddress(Pebble.HOST, 0), 0, "/", exchange -> {
             try (exchange) {
                 String token = Path.of(exchange.getRequestURI().getPath()).getFileName().toString();
-                exchange.sendResponseHeaders(200, 0);
+                exchange.sendResponseHeaders(challengeStatus, 0);
                 exchange.getResponseBody().write((token + "." + account.thumbprint()).getBytes(StandardCharsets.UTF_8));
             }
         });
@@ -176,6 +183,25 @@ class AcmeOrdersTest {
         assertEquals(routed.size(), pebble.issued());
     }
 
+    @Test
+    void anOwnNameWhoseOrderFailsNamesItsRecordAndIsOrderedSoonAfterThatIsMade() throws IOException {
+        String login = "login.example.test";
+        InetAddress address = InetAddress.ofLiteral("192.0.2.10");
+        ports = Optional.of(new StandardPorts("example.test", false, Optional.of(address), Map.of()));
+        own.add(login);
+        Edge edge = new Edge(BOUND, HOOK, "ca = \"\", ca-pem = \"\"\"" + Files.readString(files.resolve("ca.pem")) + "\"\"\"");
+        challengeStatus = 404;
+        assertHas("; make the DNS record *.example.test A 192.0.2.10 ", edge.work());
+        challengeStatus = 200;
+        advance(RETRY_AFTER.multipliedBy(2));
+        assertHas("at most hourly", edge.work());
+        records.put(login, List.of(address));
+        advance(Duration.ofMillis(DnsCheck.REFRESH_MILLIS));
+        own.add("behind-nat.example.test");
+        assertEquals("", edge.work());
+        assertEquals(Set.of(WILDCARD, login, "behind-nat.example.test"), edge.served().keySet());
+    }
+
     private void hook(String lines) throws IOException {
         Pebble.writeHook(files.resolve("hook"), "echo \"$*\" >> '" + files.resolve("calls") + "'\n" + lines);
     }
@@ -202,11 +228,13 @@ class AcmeOrdersTest {
                     .formatted(files, pebble.directoryUrl(), String.join(", ", more)))
                     .withFallback(ConfigFactory.defaultReference());
             AcmeSettings settings = AcmeSettings.of(config).orElseThrow();
-            Supplier<WantedHosts> wanted = () -> new WantedHosts(routed, ofPorts);
+            Supplier<WantedHosts> wanted = () -> new WantedHosts(routed, ofPorts, own);
+            DnsCheck dns =
+                    new DnsCheck(ports, List::of, new HostLookup(host -> records.getOrDefault(host, List.of()), RETRY_AFTER));
             tls = new CloudTls(TlsSettings.of(config), Pebble.HOST, clock);
-            orders = new AcmeOrders(settings, documents, wanted, tls.trust(), clock, new NodeId("node-1"));
-            certificates = new OrderedCertificates(
-                    documents, wanted, tls.certificates(), new AcmeWarnings(warnings, settings.dnsHook().isPresent()), clock);
+            orders = new AcmeOrders(settings, documents, wanted, dns, tls.trust(), clock, new NodeId("node-1"));
+            certificates = new OrderedCertificates(documents, wanted, tls.certificates(),
+                    new AcmeWarnings(warnings, settings.dnsHook().isPresent(), dns), clock);
         }
 
         /** Places all orders that are due, reads the certificates, and returns the warnings. */

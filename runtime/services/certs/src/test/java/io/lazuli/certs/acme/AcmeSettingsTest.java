@@ -27,7 +27,8 @@ class AcmeSettingsTest {
 
     @Test
     void theCloudsSettingsCanNameNeitherTheHookNorTheExternalAccount() {
-        assertEquals(List.of("lazuli.tls.acme.contact", "lazuli.tls.acme.directory"),
+        assertEquals(List.of("lazuli.tls.acme.ca-pem", "lazuli.tls.acme.contact", "lazuli.tls.acme.directory",
+                        "lazuli.tls.acme.storage-accounts"),
                 SharedSetting.ALL.stream().map(SharedSetting::key).filter(key -> key.startsWith("lazuli.tls.acme")).toList());
     }
 
@@ -50,8 +51,10 @@ class AcmeSettingsTest {
     void aWrongSettingIsNamedWithoutItsValue() {
         for (String wrong : List.of("eab-hmac-key = hush", "eab-key-id = hush", "eab-hmac-key = \"hush!\", eab-key-id = a",
                 "eab-hmac-key = [hush], eab-key-id = a", "dns-hook-secrets = hush, dns-hook = /hook",
-                "dns-hook-secrets { \"A=hush\" = b }, dns-hook = /hook", "dns-hook-secrets { A = [hush] }, dns-hook = /hook")) {
-            String message = assertThrows(SettingsException.class, () -> AcmeSettings.of(config(wrong))).getMessage();
+                "dns-hook-secrets { \"A=hush\" = b }, dns-hook = /hook", "dns-hook-secrets { A = [hush] }, dns-hook = /hook",
+                "ca-pem = hush", "ca-pem = hush, directory = \"\"", "ca-pem = \"-----BEGIN PRIVATE KEY----- hush\"",
+                "storage-accounts = [hush.example]", "storage-accounts = hush")) {
+            String message = assertThrows(SettingsException.class, () -> new NodeAcme().check(config(wrong))).getMessage();
             assertTrue(message.contains(wrong.substring(0, wrong.indexOf(' '))) && !message.contains("hush"), message);
         }
     }
