@@ -25,6 +25,7 @@ public record Issuer(Identity identity) {
     /** Every CA with constraints permits these. */
     public static final List<String> THIS_MACHINE = List.of("localhost", "127.0.0.0/8", "::1/128");
 
+    private static final String NAME_PREFIX = "CN=Lazuli issuing CA ";
     private static final Duration AUTHORITY_LIFE = Duration.ofDays(20 * 365);
     /** Apple's systems refuse a server's certificate that lasts more than 825 days. */
     private static final Duration SERVER_LIFE = Duration.ofDays(365);
@@ -54,7 +55,7 @@ public record Issuer(Identity identity) {
         Instant end = now.plus(AUTHORITY_LIFE);
         X509Certificate root = signer.signAuthority(rootName, rootKeys.getPublic(), ALWAYS, end, constraints);
         X509Certificate own =
-                signer.signAuthority(new X500Principal("CN=Lazuli issuing CA " + id), keys.getPublic(), ALWAYS, end, constraints);
+                signer.signAuthority(new X500Principal(NAME_PREFIX + id), keys.getPublic(), ALWAYS, end, constraints);
         return new Founded(root, new Issuer(new Identity(List.of(own), keys.getPrivate())));
     }
 
@@ -83,6 +84,11 @@ public record Issuer(Identity identity) {
         KeyPair keys = PrivateKeys.generate();
         return new Identity(certify("CN=Lazuli server", names, keys.getPublic(), now.minus(SERVER_BACKDATING),
                 now.plus(SERVER_LIFE), false), keys.getPrivate());
+    }
+
+    /** Whether a certificate names the CA of some cloud as its issuer. That proves nothing. */
+    public static boolean isNamedBy(X509Certificate certificate) {
+        return certificate.getIssuerX500Principal().getName().startsWith(NAME_PREFIX);
     }
 
     /** The domains and address ranges of its constraints. Empty if it has none. */

@@ -17,6 +17,9 @@ public interface CloudProbe {
     /** Asks one node for a topic of the diagnosis API. */
     <T> T ask(String topic, Class<T> answer);
 
+    /** The same for a topic that only edge nodes have. Empty if none of them has answered. */
+    <T> Optional<T> askEdge(String topic, Class<T> answer);
+
     /** All nodes, also those that have not answered. */
     List<ProbedNode> nodes();
 

@@ -50,6 +50,12 @@ final class ServiceExamination implements CloudProbe {
     }
 
     @Override
+    public <T> Optional<T> askEdge(String topic, Class<T> answer) {
+        return nodes.stream().filter(node -> node.answered() && node.member().roles().contains("edge")).findFirst()
+                .map(node -> contacts.ask(node.id(), topic, "", 0, answer));
+    }
+
+    @Override
     public List<ProbedNode> nodes() {
         return nodes.stream()
                 .map(node -> new ProbedNode(node.member().endpoints(), node.member().warnings(), node.measures().settings()))

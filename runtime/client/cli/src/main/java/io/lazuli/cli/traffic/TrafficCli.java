@@ -4,7 +4,7 @@ import io.lazuli.cli.command.CliService;
 import io.lazuli.cli.diagnosis.ServiceCheck;
 import java.util.List;
 
-/** Maintenance and staged shares in the command line. */
+/** Maintenance, staged shares and the check of visitors in the command line. */
 public final class TrafficCli implements CliService {
 
     @Override
@@ -14,6 +14,6 @@ public final class TrafficCli implements CliService {
 
     @Override
     public List<ServiceCheck<?>> checks() {
-        return List.of(new MaintenanceRules());
+        return List.of(new MaintenanceRules(), new VisitorRules());
     }
 }
