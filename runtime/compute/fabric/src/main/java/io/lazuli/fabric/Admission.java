@@ -17,6 +17,7 @@ import io.lazuli.fabric.deployment.ProjectAssignment;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.fabric.project.WildcardRules;
+import io.lazuli.service.ReservedHosts;
 import io.lazuli.spec.instance.Tenancy;
 import io.lazuli.spec.role.Isolation;
 import io.lazuli.spec.role.RoleSpec;
@@ -54,7 +55,7 @@ record Admission(DeploymentRequest request, DeploymentPreconditions terms, Optio
      * @throws FabricException if the request is refused
      */
     static Admission of(DeploymentState state, DeploymentRequest asked, Requester requester, ProjectTable projects,
-            FabricSettings settings, Optional<String> claim, Set<String> cloudNames) {
+            FabricSettings settings, Optional<String> claim, ReservedHosts cloudNames) {
         DeploymentRequest request = upToDate(asked, projects);
         boolean creates = ProjectAssignment.creates(state, request);
         boolean deploys = request instanceof DeploymentRequest.StartUpdate start
@@ -131,7 +132,7 @@ record Admission(DeploymentRequest request, DeploymentPreconditions terms, Optio
     }
 
     /** Whoever has been given one path of such a name must not take the others. */
-    private static void refuseCloudNames(Set<Route> before, Set<Route> after, Set<String> cloudNames) {
+    private static void refuseCloudNames(Set<Route> before, Set<Route> after, ReservedHosts cloudNames) {
         after.stream().filter(route -> !before.contains(route)).map(Route::host).filter(cloudNames::contains).findAny()
                 .ifPresent(host -> {
                     throw new FabricException(FabricErrorCode.FORBIDDEN, host + " is a name of the cloud itself, which only an"

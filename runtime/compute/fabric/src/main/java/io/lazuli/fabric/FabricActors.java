@@ -28,8 +28,8 @@ import io.lazuli.fabric.volume.VolumeLookup;
 import io.lazuli.fabric.volume.VolumeShares;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.MemberFacts;
-import io.lazuli.service.CloudNames;
 import io.lazuli.service.ClusterMembers;
+import io.lazuli.service.ReservedHosts;
 import io.lazuli.spec.instance.Tenancy;
 import io.lazuli.spec.role.RoleSpec;
 import io.lazuli.spec.web.WebRoleInfo;
@@ -204,7 +204,7 @@ final class FabricActors {
             Admission.checkIsolation(checked.roles(), own.name(), own.sandbox(), true);
             VolumeAdmission.requireSandbox(checked.roles(), own.name(), own.sandbox());
             NetworkAdmission.requireNetwork(checked.roles(), own.tenancy());
-            NetworkAdmission.checkPublicPorts(checked.roles(), free, table, own.name(), CloudNames.of(asking.system()));
+            NetworkAdmission.checkPublicPorts(checked.roles(), free, table, own.name(), ReservedHosts.of(asking.system()));
         })).thenCompose(possible -> checkWildcards(growth)).thenCompose(allowed -> admit(Optional.of(growth)));
     }
 
@@ -262,7 +262,7 @@ final class FabricActors {
     private CompletionStage<Admission> admit(String name, DeploymentRequest request, Optional<String> claim) {
         return get(name).thenCompose(state -> projects.read()
                 .thenApply(table ->
-                        Admission.of(state, request, requester, table, settings, claim, CloudNames.of(asking.system())))
+                        Admission.of(state, request, requester, table, settings, claim, ReservedHosts.of(asking.system())))
                 .thenCompose(admission -> {
                     Optional<String> team = admission.arrivesIn().filter(project -> !project.equals(Resource.DEFAULT_PROJECT));
                     CompletionStage<?> admitted = admit(admission.growth());

@@ -5,13 +5,13 @@ import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.fabric.project.PublicPortRules;
+import io.lazuli.service.ReservedHosts;
 import io.lazuli.spec.conf.NetworkConf;
 import io.lazuli.spec.instance.Tenancy;
 import io.lazuli.spec.role.NetworkOptions;
 import io.lazuli.spec.role.PublicPort;
 import io.lazuli.spec.role.RoleSpec;
 import java.util.List;
-import java.util.Set;
 
 /** What the rules of networks say to the keys of roles. Pure. A refusal is a {@link FabricException}. */
 final class NetworkAdmission {
@@ -46,11 +46,13 @@ final class NetworkAdmission {
 
     /**
      * @param before the deployment keeps the ports that it has, whatever the ranges are. Only a move ends at another's grant
-     * @param cloudNames the host names of the cloud itself
+     * @param cloudNames the host names of the cloud itself. The deployment keeps one that only standard ports have reserved
      */
     static void checkPublicPorts(
-            List<RoleSpec> roles, DeploymentState before, ProjectTable projects, String project, Set<String> cloudNames) {
+            List<RoleSpec> roles, DeploymentState before, ProjectTable projects, String project, ReservedHosts cloudNames) {
         List<Integer> held = before.publicPorts();
+        List<String> kept = before.rolesOfAllVersions().stream().flatMap(role -> role.options().network().published().stream())
+                .map(PublicPort::tlsHost).filter(host -> !cloudNames.listed().contains(host)).toList();
         boolean moves = !before.tenancy().project().equals(project);
         for (RoleSpec role : roles) {
             for (PublicPort port : role.options().network().published()) {
@@ -61,7 +63,7 @@ final class NetworkAdmission {
                         throw new FabricException(FabricErrorCode.PORT_REFUSED, refusal + ": " + cause);
                     });
                 }
-                if (cloudNames.contains(port.tlsHost())) {
+                if (cloudNames.contains(port.tlsHost()) && !kept.contains(port.tlsHost())) {
                     throw new FabricException(FabricErrorCode.PORT_REFUSED, refusal + " with the certificate of " + port.tlsHost()
                             + ", which is a name of the cloud itself; set 'tls' to another host of the deployment");
                 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.typesafe.config.ConfigFactory;
 import io.lazuli.api.Caller;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Resource;
@@ -29,6 +30,8 @@ import io.lazuli.fabric.durable.FabricDurableSerializer;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.ports.StandardPorts;
+import io.lazuli.service.ReservedHosts;
 import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.instance.Tenancy;
 import io.lazuli.spec.role.Isolation;
@@ -159,6 +162,11 @@ class AdmissionTest {
         DeploymentState allowed = after(FREE, deploy(routed), Requester.within("open"));
         assertTrue(after(allowed, update(allowed, Cause.DEPLOY, routed), TEAM).update().isPresent());
         assertRefused(FabricErrorCode.FORBIDDEN, allowed, update(allowed, Cause.DEPLOY, at.apply("login.example.org")), TEAM);
+
+        RoleSpec ofStorage = at.apply("shop.blob.example.org");
+        assertRefused(FabricErrorCode.FORBIDDEN, FREE, deploy(ofStorage), TEAM);
+        DeploymentState older = after(FREE, deploy(ofStorage), Requester.within("open"));
+        assertTrue(after(older, update(older, Cause.DEPLOY, ofStorage), TEAM).update().isPresent());
     }
 
     @Test
@@ -247,7 +255,8 @@ class AdmissionTest {
 
     private static Admission admission(DeploymentState state, DeploymentRequest request, Requester requester) {
         return Admission.of(state, request, requester, PROJECTS, Samples.settings(), Optional.empty(),
-                Set.of("login.example.org"));
+                new ReservedHosts(Set.of("login.example.org"), StandardPorts.of(ConfigFactory.parseString(
+                        "lazuli.cloud { standard-ports = true, domain = example.org }"))));
     }
 
     /** The state as a restarted entity reads it from its snapshot. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.typesafe.config.ConfigFactory;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.HistoryEntry.Cause;
 import io.lazuli.fabric.api.Overrides;
@@ -19,6 +20,8 @@ import io.lazuli.fabric.project.CloudNetwork;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.ports.StandardPorts;
+import io.lazuli.service.ReservedHosts;
 import io.lazuli.service.network.PortRange;
 import io.lazuli.spec.conf.InvalidPackageException;
 import io.lazuli.spec.conf.PackageDescription;
@@ -66,6 +69,8 @@ class NetworkAdmissionTest {
         assertRefused("its own network", () -> after(staged, new DeploymentRequest.SetTenancy(OWN.tenancy(), false), "own"));
     }
 
+    private Optional<StandardPorts> standardPorts = Optional.empty();
+
     @Test
     void aNewNetworkRestartsTheInstancesAndNoneIsAddedBefore() throws InvalidPackageException {
         DeploymentState shared = deployed(checked(PLAIN), "default");
@@ -104,6 +109,17 @@ class NetworkAdmissionTest {
         assertRefused("which has shop.localhost", () -> tlsHost(tls + "other.localhost"));
         assertRefused("which has none", () -> tlsHost(tls + "on, web.private = true"));
         assertRefused("a name of the cloud itself", () -> tlsHost(tls + "on, web.routes = [login.example.org/x]"));
+    }
+
+    @Test
+    void aPortKeepsTheCertificateOfANameThatStandardPortsReserveLater() throws InvalidPackageException {
+        DeployablePackage code = checked(SSH + "web.publish.ssh.tls = on, web.routes = [shop.web.example.org]");
+        DeploymentState older = deployed(code, "own");
+        standardPorts =
+                StandardPorts.of(ConfigFactory.parseString("lazuli.cloud { standard-ports = true, domain = example.org }"));
+        assertRefused("a name of the cloud itself", () -> deployed(code, "own"));
+        assertEquals(List.of(2222), updated(older, Cause.SET,
+                checked(SSH + "web.publish.ssh.tls = on, web.routes = [shop.web.example.org], web.health = /up")).publicPorts());
     }
 
     @Test
@@ -147,7 +163,7 @@ class NetworkAdmissionTest {
 
     private DeploymentState after(DeploymentState state, DeploymentRequest request, String project) {
         Admission admitted = Admission.of(state, request, Requester.within(project), projects, Samples.settings(),
-                Optional.empty(), Set.of("login.example.org"));
+                Optional.empty(), new ReservedHosts(Set.of("login.example.org"), standardPorts));
         ProjectAssignment.Outcome outcome = ProjectAssignment.decide(state, admitted.request(), admitted.terms(), 9, 0);
         assertEquals(Optional.empty(), outcome.refusal());
         return outcome.appliedTo(state);

@@ -112,6 +112,11 @@ public record StandardPorts(
         return domain.isEmpty() ? Optional.empty() : Optional.of(account + "." + label + "." + domain);
     }
 
+    /** The name that leads to the virtual address, for the ports that keep their numbers. Empty without address or domain. */
+    public Optional<String> edgeHost() {
+        return virtualIp.filter(any -> !domain.isEmpty()).map(any -> "edge." + domain);
+    }
+
     private Optional<Port> storageOf(String host) {
         if (domain.isEmpty() || !host.endsWith(domain)) {
             return Optional.empty();

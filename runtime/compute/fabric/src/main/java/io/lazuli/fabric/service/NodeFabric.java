@@ -38,10 +38,10 @@ import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.identity.ManagedIdentities;
-import io.lazuli.service.CloudNames;
 import io.lazuli.service.DeploymentInstances;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
+import io.lazuli.service.ReservedHosts;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.RowKind.Lifetime;
 import io.lazuli.service.Salvage;
@@ -139,7 +139,7 @@ public final class NodeFabric implements Service {
         node.provide(DeploymentSites.class, new FabricSites(fabric, role -> node.require(WebUrls.class).of(role)));
         node.provide(SignInGroups.class, () -> fabric.updates().signInGroups());
         node.provide(Hooks.DiagnosisTopic.class, new Hooks.DiagnosisTopic(IsolationApi.ROUTES_TOPIC, () -> RoutesOnCloudNames.in(
-                Blocking.await(fabric.deployments()), CloudNames.of(node.system()), settings.cloudDomain())));
+                Blocking.await(fabric.deployments()), ReservedHosts.of(node.system()), settings.cloudDomain())));
         node.provide(CloudDomain.class, new CloudDomain(settings.cloudDomain()));
         node.provide(UploadDirectory.class, new UploadDirectory(packages.scratch()));
 

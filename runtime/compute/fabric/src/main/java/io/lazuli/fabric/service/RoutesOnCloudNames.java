@@ -2,11 +2,11 @@ package io.lazuli.fabric.service;
 
 import io.lazuli.api.access.IsolationApi;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.service.ReservedHosts;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.Route;
 import io.lazuli.spec.web.WebRoleInfo;
 import java.util.List;
-import java.util.Set;
 
 /** Finds, for the doctor, the web roles that serve a host name of the cloud itself. Pure. */
 final class RoutesOnCloudNames {
@@ -15,7 +15,8 @@ final class RoutesOnCloudNames {
 
     private RoutesOnCloudNames() {}
 
-    static IsolationApi.Findings in(List<FabricService.DeploymentInfo> deployments, Set<String> cloudNames, String cloudDomain) {
+    static IsolationApi.Findings in(
+            List<FabricService.DeploymentInfo> deployments, ReservedHosts cloudNames, String cloudDomain) {
         return new IsolationApi.Findings(deployments.stream().flatMap(deployment -> deployment.roles().stream()
                         .filter(role -> role.kind() == RoleKind.WEB && role.exposure().isRouted())
                         .map(role -> new WebRoleInfo(deployment.name(), role.name(), role.routes(), "")))
