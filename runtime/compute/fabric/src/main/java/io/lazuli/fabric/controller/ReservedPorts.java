@@ -5,6 +5,7 @@ import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.kernel.ports.Port;
 import io.lazuli.kernel.ports.PortTable;
+import io.lazuli.kernel.ports.StandardPorts;
 import io.lazuli.service.network.PortRange;
 import java.util.HashSet;
 import java.util.List;
@@ -40,6 +41,9 @@ public record ReservedPorts(Config config, Set<Integer> offsets) {
 
     /** The setting that gives this number to the nodes; empty if none does. */
     Optional<String> settingOf(int number) {
+        if (ofStandardPorts().anyMatch(standard -> standard == number)) {
+            return Optional.of(StandardPorts.ENABLED);
+        }
         if (PortTable.sharedNumbers(config).contains(number) || ofThisNode().anyMatch(own -> offsets.contains(number - own))) {
             return Optional.of(PORTS);
         }
@@ -49,7 +53,8 @@ public record ReservedPorts(Config config, Set<Integer> offsets) {
 
     /** The lowest number of the range that the nodes have, with its setting, for people. */
     public Optional<String> firstIn(PortRange range) {
-        IntStream ofServices = ofThisNode().flatMap(own -> offsets.stream().mapToInt(offset -> own + offset));
+        IntStream ofServices = IntStream.concat(ofStandardPorts(),
+                ofThisNode().flatMap(own -> offsets.stream().mapToInt(offset -> own + offset)));
         Stream<Integer> ofRanges =
                 RANGES.stream().filter(config::hasPath).map(key -> Math.max(range.first(), port(key + ".first")));
         return Stream.concat(Stream.concat(ofServices.boxed(), ofRanges), PortTable.sharedNumbers(config).stream())
@@ -57,12 +62,19 @@ public record ReservedPorts(Config config, Set<Integer> offsets) {
                 .flatMap(number -> settingOf(number).map(setting -> number + " (" + setting + ")").stream()).findFirst();
     }
 
+    private IntStream ofStandardPorts() {
+        return StandardPorts.of(config).isEmpty() ? IntStream.empty() : IntStream.concat(
+                IntStream.of(StandardPorts.HTTP, StandardPorts.HTTPS),
+                offsets.stream().mapToInt(offset -> StandardPorts.ingressPort(config) + offset));
+    }
+
     private IntStream ofThisNode() {
         IntStream planned = PortTable.all().stream().mapToInt(port -> {
             Port base = DERIVED_FROM.getOrDefault(port, port);
             return base.number(config) + port.usualNumber() - base.usualNumber();
         });
-        IntStream set = config.getObject(PORTS).keySet().stream().mapToInt(name -> port(PORTS + "." + name));
+        IntStream set = config.getObject(PORTS).withoutKey("ingress").keySet().stream()
+                .mapToInt(name -> port(PORTS + "." + name));
         return IntStream.concat(planned, set).filter(number -> number != 0);
     }
 

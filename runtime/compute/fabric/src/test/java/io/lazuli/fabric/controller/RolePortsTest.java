@@ -12,6 +12,7 @@ import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.WebRoles;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.service.network.PortRange;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.instance.Tenancy;
@@ -100,6 +101,17 @@ class RolePortsTest {
                 Set.of(0, 100));
         assertEquals(List.of(100, 2222, 10_288), Stream.of(100, 2222, 9100, 10_081, 10_090, 10_188, 10_288, 20_000, 26_152)
                 .filter(port -> reserved.settingOf(port).isEmpty()).toList());
+    }
+
+    @Test
+    void theStandardPortsAreReservedOnlyWhileTheyAreOn() {
+        for (boolean on : List.of(false, true)) {
+            ReservedPorts reserved = new ReservedPorts(ConfigFactory.parseString(
+                    "lazuli { ports.queue = 10001, cloud.standard-ports = " + on + " }"), Set.of(0, 100));
+            assertEquals(on ? List.of(80, 443, 10_089, 10_189) : List.of(), Stream.of(80, 180, 443, 10_089, 10_189)
+                    .filter(port -> reserved.settingOf(port).isPresent()).toList());
+            assertEquals(on, reserved.firstIn(new PortRange(400, 500)).isPresent());
+        }
     }
 
     @Test
