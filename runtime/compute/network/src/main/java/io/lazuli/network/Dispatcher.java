@@ -145,12 +145,13 @@ final class Dispatcher extends ChannelInboundHandlerAdapter {
 
     /** It runs on the loop, so neither channel reads before it has its handler. */
     private void toService(SocketChannel channel, SandboxLink link, EventLoop loop) {
-        InetAddress address = channel.localAddress().getAddress();
+        InetSocketAddress target = router.reach().targetOf(channel.localAddress(), link.services);
+        InetAddress address = target.getAddress();
         boolean marked = address instanceof Inet4Address && router.reach().isOfThisMachine(address);
         new Bootstrap().group(loop).channel(EpollSocketChannel.class).disableResolver()
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .option(EpollChannelOption.IP_BIND_ADDRESS_NO_PORT, true).handler(new ChannelInboundHandlerAdapter())
-                .connect(channel.localAddress(), marked ? new InetSocketAddress(SandboxClients.sourceOf(link.number), 0) : null)
+                .connect(target, marked ? new InetSocketAddress(SandboxClients.sourceOf(link.number), 0) : null)
                 .addListener((ChannelFuture connected) -> {
                     if (!connected.isSuccess()) {
                         refuse(channel, "its service is not there: " + connected.cause().getMessage());

@@ -33,9 +33,12 @@ record NodeEndpoints(ServiceContext node) {
                 ? PortTable.GATEWAY.number(node.config()) : PortTable.GATEWAY.usualNumber());
     }
 
+    Stream<Integer> clientPorts() {
+        return FOR_ALL_CODE.stream().flatMap(port -> Stream.of(port.number(node.config()), port.advertised(node.config())));
+    }
+
     Stream<HostPort> ofAllCode() {
-        Stream<HostPort> own = FOR_ALL_CODE.stream().filter(any -> node.place().hasRole(MemberFacts.EDGE))
-                .flatMap(port -> Stream.of(port.number(node.config()), port.advertised(node.config())))
+        Stream<HostPort> own = clientPorts().filter(any -> node.place().hasRole(MemberFacts.EDGE))
                 .map(number -> new HostPort(node.place().host(), number));
         return Stream.of(own, Stream.of(new HostPort(LoopbackPort.HOST, gatewayInside().getPort())),
                 OwnNetwork.endpointsIn(node.require(Authenticator.class).issuer())).flatMap(Function.identity());

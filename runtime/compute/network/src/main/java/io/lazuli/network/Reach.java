@@ -33,7 +33,18 @@ import java.util.stream.Stream;
  * @param defaultInUse whether the default project owns a deployment
  */
 record Reach(NetworkPolicy policy, Set<InetAddress> nodes, Set<InetAddress> own, Map<String, List<InetAddress>> hosts,
-        ResolverFile resolver, boolean defaultInUse) {
+        ResolverFile resolver, boolean defaultInUse, Entrances entrances) {
+
+    /** For a cloud without standard ports. */
+    Reach(NetworkPolicy policy, Set<InetAddress> nodes, Set<InetAddress> own, Map<String, List<InetAddress>> hosts,
+            ResolverFile resolver, boolean defaultInUse) {
+        this(policy, nodes, own, hosts, resolver, defaultInUse, Entrances.NONE);
+    }
+
+    /** The virtual address counts as a node's, whoever holds it. */
+    Reach {
+        nodes = Stream.concat(nodes.stream(), entrances.virtualIp().stream()).collect(Collectors.toUnmodifiableSet());
+    }
 
     /** The project that need not leave anything to others. It is empty if there are several, or if none is known. */
     Optional<String> onlyProject() {
@@ -62,14 +73,25 @@ record Reach(NetworkPolicy policy, Set<InetAddress> nodes, Set<InetAddress> own,
                 .flatMap(Function.identity()).toList();
     }
 
-    /** Where the node passes a sandbox's connections on: to these services, and to what is opened on its own loopback. */
-    Set<InetSocketAddress> served(Caller caller, Set<HostPort> services) {
-        return Stream.concat(
-                services.stream().flatMap(service -> addressesOf(service.host()).stream()
-                        .map(address -> new InetSocketAddress(address, service.port()))),
+    /**
+     * Where the node passes a sandbox's connections on: to these services, to what is opened on its own loopback, and to the
+     * entrances unless it is a build.
+     */
+    Set<InetSocketAddress> served(Caller caller, Set<HostPort> services, boolean build) {
+        return Stream.concat(Stream.concat(destinationsOf(services), build ? Stream.empty() : entrances.all()),
                 of(caller).opened().stream().map(one -> new InetSocketAddress(one.addresses().addressAt(0), one.ports().first()))
                         .filter(opened -> opened.getAddress().isLoopbackAddress()))
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** The address that the node calls for a destination which it serves. */
+    InetSocketAddress targetOf(InetSocketAddress destination, Set<HostPort> services) {
+        return entrances.targetOf(destination, destinationsOf(services).anyMatch(destination::equals));
+    }
+
+    private Stream<InetSocketAddress> destinationsOf(Set<HostPort> services) {
+        return services.stream().flatMap(service -> addressesOf(service.host()).stream()
+                .map(address -> new InetSocketAddress(address, service.port())));
     }
 
     /** Where the code may connect beyond the cloud. It is empty if that is offline. */

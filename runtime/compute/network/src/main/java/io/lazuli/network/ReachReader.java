@@ -4,6 +4,8 @@ import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.MachineAddresses;
+import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.ports.StandardPorts;
 import io.lazuli.network.names.ResolverFile;
 import io.lazuli.service.ClusterMembers;
 import io.lazuli.service.Hooks;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +45,7 @@ final class ReachReader {
 
     private final ServiceContext node;
     private final ClusterMembers members;
+    private final Optional<StandardPorts> standardPorts;
     /** Also of the nodes that are down, since their machines may be up. */
     private final Map<String, List<String>> hostsByNode = new ConcurrentHashMap<>();
     private final Set<String> serviceHosts = ConcurrentHashMap.newKeySet();
@@ -57,6 +61,7 @@ final class ReachReader {
     ReachReader(ServiceContext node) {
         this.node = node;
         this.members = new ClusterMembers(node.system());
+        this.standardPorts = StandardPorts.of(node.config());
         this.nodeListDueNanos = node.machineClock().nanos();
         this.ownershipDueNanos = nodeListDueNanos;
     }
@@ -157,6 +162,13 @@ final class ReachReader {
         return new Reach(policy.get().getValue(),
                 Stream.concat(own.stream(), nodeHosts().map(addresses).flatMap(List::stream)).collect(Collectors.toSet()), own,
                 serviceHosts.stream().collect(Collectors.toMap(Function.identity(), addresses)), ResolverFile.read(),
-                defaultInUse);
+                defaultInUse, standardPorts.map(ports -> entrances(ports, addresses)).orElse(Entrances.NONE));
+    }
+
+    private Entrances entrances(StandardPorts ports, Function<String, List<InetAddress>> addresses) {
+        return new Entrances(members.edgeHosts().map(addresses).flatMap(List::stream).collect(Collectors.toSet()),
+                ports.virtualIp(), new NodeEndpoints(node).clientPorts().collect(Collectors.toSet()),
+                addresses.apply(node.place().host()).stream().findFirst().filter(any -> node.place().hasRole(MemberFacts.EDGE)),
+                StandardPorts.ingressPort(node.config()));
     }
 }

@@ -159,7 +159,7 @@ final class SandboxRouter implements AutoCloseable {
         List<Ruleset.Member> members = new ArrayList<>();
         for (SandboxLink link : links()) {
             try {
-                link.setServed(reach.served(link.caller, link.services));
+                link.setServed(reach.served(link.caller, link.services, link.build));
             } catch (IOException e) {
                 // Its routes are not known any more, so its code starts again.
                 remove(link);

@@ -61,6 +61,11 @@ public record ClusterMembers(ActorSystem<?> system) {
         return all().flatMap(member -> member.address().getHost().stream());
     }
 
+    /** The same of the edge nodes. */
+    public Stream<String> edgeHosts() {
+        return all().filter(member -> member.hasRole(MemberFacts.EDGE)).flatMap(member -> member.address().getHost().stream());
+    }
+
     /** The host of each, and the addresses that its machine had when it started, by the nodes' names. */
     public Map<String, List<String>> addresses() {
         return all().collect(Collectors.toMap(member -> MemberFacts.ofClusterRoles(member.getRoles()).node().value(),
