@@ -9,6 +9,7 @@ import io.lazuli.kernel.AddressRange;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.kernel.ports.PortTable;
+import io.lazuli.kernel.ports.StandardPorts;
 import io.lazuli.net.listen.TrustedProxies;
 import io.lazuli.net.tls.TlsMode;
 import java.util.Locale;
@@ -37,7 +38,9 @@ record IdentitySettings(
         }
         String own = TlsMode.ofPort(config, "identity").scheme() + "://" + (host.contains(":") ? "[" + host + "]" : host) + ":"
                 + PortTable.IDENTITY.advertised(config);
-        return new IdentitySettings(new IssuerAddress(url.isEmpty() ? own : url, !url.isEmpty(), tenant),
+        IssuerAddress address = new IssuerAddress(url.isEmpty() ? own : url, !url.isEmpty(), tenant);
+        return new IdentitySettings(
+                StandardPorts.of(config).isEmpty() ? address : address.withStandardPorts(PortTable.IDENTITY.advertised(config)),
                 keys.millisIn("key-lifetime", TimeUnit.DAYS.toMillis(2), TimeUnit.DAYS.toMillis(3_660)),
                 keys.intIn("max-connections", 1, 1_000_000), new TrustedProxies(AddressRange.listOf(keys, "trusted-proxies")),
                 config.getInt("lazuli.ports.shared-gateway"));

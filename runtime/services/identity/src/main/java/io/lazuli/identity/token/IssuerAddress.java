@@ -2,6 +2,7 @@ package io.lazuli.identity.token;
 
 import io.lazuli.api.identity.IssuerApi;
 import io.lazuli.security.identity.Audiences;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -9,13 +10,26 @@ import java.util.stream.Stream;
  *
  * @param url the configured one, else this node's
  * @param tenant a GUID in lower case
+ * @param otherOrigin the same host at the issuer's other port, if the cloud has standard ports
  */
-public record IssuerAddress(String url, boolean configured, String tenant) {
+public record IssuerAddress(String url, boolean configured, String tenant, Optional<String> otherOrigin) {
 
     /** The tenant for which Azure's SDKs ask no other host. */
     public static final String ADFS = "adfs";
 
     public static final String CALLBACK = "/signin/callback/";
+
+    public IssuerAddress(String url, boolean configured, String tenant) {
+        this(url, configured, tenant, Optional.empty());
+    }
+
+    /** For an issuer that answers both at port 443 and at this port. A URL with a third port is that of a proxy. */
+    public IssuerAddress withStandardPorts(int ownPort) {
+        String bare = url.replaceFirst(":[0-9]+$", "");
+        String withPort = bare + ":" + ownPort;
+        return new IssuerAddress(url, configured, tenant, Optional.of(url.equals(bare) ? withPort : bare)
+                .filter(other -> configured && url.startsWith("https:") && (url.equals(bare) || url.equals(withPort))));
+    }
 
     /** @param asked scheme, host and port of a request */
     public IssuerAddress askedAt(String asked) {

@@ -118,8 +118,7 @@ final class IssuerRouter {
     /** A GET has no proof. If it needs one, a page fetches it first. That page decides nothing, so it may be in a frame. */
     private WebReply show(WebRequest request) {
         Function<Browser, WebReply> handler = pageAt(request.path());
-        Optional<String> moved = isOfBrowser(request.header("accept")) && request.origin().equals(issuer.address().url())
-                ? issuer.passkeys().movedOrigin() : Optional.empty();
+        Optional<String> moved = isOfBrowser(request.header("accept")) ? pagesFor(request.origin()) : Optional.empty();
         if (moved.isPresent()) {
             return WebReply.redirect(Urls.with(moved.get() + request.path(), request.parameters())).allowingFrames();
         }
@@ -128,6 +127,13 @@ final class IssuerRouter {
                 : visits.page("One moment")
                         .ownForm(RESUME, browser, Map.of("path", request.path(), "query", Urls.form(request.parameters())))
                         .submit("Continue").sendingAtOnce().reply(200).allowingFrames());
+    }
+
+    /** The origin to which a browser must go from this one, because passkeys work only there. */
+    private Optional<String> pagesFor(String origin) {
+        IssuerAddress address = issuer.address();
+        return origin.equals(address.url()) ? issuer.passkeys().movedOrigin()
+                : address.otherOrigin().filter(origin::equalsIgnoreCase).map(other -> address.url());
     }
 
     private static boolean needsProof(Browser browser) {
