@@ -302,7 +302,7 @@ public final class AdminAccess {
         if (!tokens.exist() && TrustedProxies.isFromSandbox(request)) {
             throw new ApiException(403, "Forbidden", "a role needs a token for the management API, such as that of its identity");
         }
-        if (!tokens.exist() && !ConsoleOrigin.isLocal(request)) {
+        if (!tokens.exist() && (!ConsoleOrigin.isLocal(request) || port.isVisitor(request.remoteAddress().hostAddress()))) {
             throw new ApiException(403, "Forbidden",
                     "the management API answers only programs on its own machine until lazuli.admin.token is set on the nodes");
         }

@@ -3,10 +3,12 @@ package io.lazuli.admin.settings;
 import com.typesafe.config.Config;
 import io.lazuli.kernel.AddressRange;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.kernel.ports.StandardPorts;
 import io.lazuli.net.listen.ClientAcceptor;
 import io.lazuli.net.listen.PortSecurity;
 import io.lazuli.net.listen.TrustedProxies;
 import io.vertx.core.http.HttpServerRequest;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
 
@@ -15,15 +17,17 @@ import java.util.Locale;
  *
  * @param trustedProxies whose {@code X-Forwarded-For} and {@code X-Forwarded-Proto} count
  * @param consoleOrigins at which the console is reached besides the node's own address, as browsers write them
+ * @param standardPorts whether visitors of port 443 may arrive here, even if the port is bound to loopback
  */
-public record AdminPort(
-        PortSecurity security, int maxConnections, List<AddressRange> trustedProxies, List<String> consoleOrigins) {
+public record AdminPort(PortSecurity security, int maxConnections, List<AddressRange> trustedProxies,
+        List<String> consoleOrigins, boolean standardPorts) {
 
     public static AdminPort of(Config config, PortSecurity security) {
         SettingsReader reader = new SettingsReader(config).under("lazuli.admin");
         return new AdminPort(security, reader.intIn("max-connections", 1, 1_000_000),
                 AddressRange.listOf(reader, "trusted-proxies"),
-                reader.strings("console-origins").stream().map(text -> origin(text, reader)).toList());
+                reader.strings("console-origins").stream().map(text -> origin(text, reader)).toList(),
+                StandardPorts.of(config).isPresent());
     }
 
     private static String origin(String text, SettingsReader reader) {
@@ -46,6 +50,11 @@ public record AdminPort(
     /** Whether the request has come in plain although TLS is required. */
     public boolean refuses(HttpServerRequest request) {
         return security.requiresTls() && !new TrustedProxies(trustedProxies).isHttps(request);
+    }
+
+    /** Whether a connection from this address has come from another machine by a standard port. */
+    public boolean isVisitor(String peer) {
+        return standardPorts && AddressRange.address(peer).filter(InetAddress::isLoopbackAddress).isEmpty();
     }
 
     /** Who has sent it, as one client. */

@@ -2,11 +2,13 @@ package io.lazuli.admin.access;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.admin.settings.AdminPort;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.kernel.SettingsException;
 import java.util.Map;
@@ -33,6 +35,15 @@ class AdminAccessTest {
         assertEquals("lazuli.admin.token", refused.key());
         assertDoesNotThrow(() -> AdminAccess.checkBinding(settings("production", "a-long-enough-token"), "10.1.2.3"));
         assertDoesNotThrow(() -> AdminAccess.checkBinding(settings("production", ""), "127.0.0.1"));
+    }
+
+    @Test
+    void aVisitorOfTheStandardPortsIsNoProgramOfThisMachine() {
+        AdminPort port = AdminPort.plain(
+                ConfigFactory.parseString("lazuli.cloud.standard-ports = true").withFallback(ConfigFactory.load()));
+        assertTrue(port.isVisitor("192.0.2.7"));
+        assertFalse(port.isVisitor("127.0.0.1"));
+        assertFalse(AdminPort.plain(ConfigFactory.load()).isVisitor("192.0.2.7"));
     }
 
     @Test
