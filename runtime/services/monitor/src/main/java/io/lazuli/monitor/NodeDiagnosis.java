@@ -27,6 +27,7 @@ import io.lazuli.monitor.troubles.TroubleRoutes;
 import io.lazuli.monitor.troubles.TroubleSamples;
 import io.lazuli.monitor.troubles.TroubleSurvey;
 import io.lazuli.security.ConfiguredAccounts;
+import io.lazuli.service.CloudAddresses;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.Service;
@@ -70,7 +71,7 @@ public final class NodeDiagnosis implements Service {
         virtualIp.ifPresent(survey ->
                 node.repeat(survey.watch(node.require(Hooks.CloudNodes.class), node.warnings(), FormatLevel.STANDARD_PORTS)));
         StatusRoutes status = new StatusRoutes(view, informants, node.require(FabricService.class), NodeUses.of(node.system()),
-                node.require(Hooks.RecentPlacement.class), virtualIp);
+                node.require(Hooks.RecentPlacement.class), CloudAddresses.of(node.config()), virtualIp);
         node.provide(Hooks.CloudState.class,
                 new Hooks.CloudState(status::status, () -> view.readiness().thenApply(CloudView.Readiness::serves)));
         node.routes(routes -> {

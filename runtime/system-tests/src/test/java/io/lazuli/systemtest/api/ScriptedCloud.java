@@ -7,6 +7,7 @@ import io.lazuli.admin.MetricsEndpoint;
 import io.lazuli.admin.settings.AdminPort;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.admin.settings.ConsoleSetup;
+import io.lazuli.api.PublicAddresses;
 import io.lazuli.api.RouteTable;
 import io.lazuli.api.cluster.NodeApi;
 import io.lazuli.backup.routes.TransferRoutes;
@@ -105,7 +106,8 @@ final class ScriptedCloud implements AutoCloseable {
         transfers = new TransferRoutes(storage.transfers());
         RouteTable routes = new RouteTable();
         ScriptedPlacement placement = new ScriptedPlacement();
-        new StatusRoutes(view, monitor.diagnosis(), deployments, NodeUses.none(), placement::last, Optional.empty())
+        new StatusRoutes(view, monitor.diagnosis(), deployments, NodeUses.none(), placement::last, PublicAddresses.NONE,
+                Optional.empty())
                 .addTo(routes);
         new EventRoutes(monitor.events(), script.fake(Projects.class, Map.of())).addTo(routes);
         new TroubleRoutes(() -> CompletableFuture.completedStage(ScriptedMonitor.TROUBLES)).addTo(routes);
@@ -152,7 +154,7 @@ final class ScriptedCloud implements AutoCloseable {
         ScriptedBuilds.routes().addTo(routes);
         ScriptedImages.routes().addTo(routes);
         ScriptedProjects.routes(script).addTo(routes);
-        new LinkRoutes(accounts, () -> null, clock).addTo(routes);
+        new LinkRoutes(accounts, () -> null, clock, PublicAddresses.NONE).addTo(routes);
         new PartitionRoutes(storage.partitions(), storage.chunks(), placement::next).addTo(routes);
         new QuotaRoutes(ScriptedMeter.quotas(script), owners).addTo(routes);
         new BillingRoutes(meter, owners, level -> true).addTo(routes);

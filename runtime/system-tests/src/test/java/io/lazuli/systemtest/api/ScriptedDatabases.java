@@ -44,7 +44,7 @@ final class ScriptedDatabases {
                         "addLogin", named, "set", named, "allowScratch", named, "restart", named,
                         "log", new OptionApi.Log("node-2", List.of("ERROR:  division by zero")),
                         "extensions", extensions, "allowExtension", extensions)),
-                host -> new DatabaseApi.Address(host, 10_032, 10_033, "required"), Runnable::run);
+                host -> new DatabaseApi.Address(host, 10_032, 10_033, "required", null), Runnable::run);
     }
 
     static ArchiveRoutes archives(Script script) {

@@ -7,6 +7,7 @@ import io.lazuli.api.InPath;
 import io.lazuli.api.InQuery;
 import io.lazuli.api.Name;
 import io.lazuli.api.Named;
+import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
 import io.lazuli.api.Resource;
@@ -15,6 +16,7 @@ import io.lazuli.api.Target;
 import io.lazuli.api.View;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** SQL databases, their copies and their passwords. */
 public final class DatabaseApi {
@@ -139,12 +141,18 @@ public final class DatabaseApi {
      * @param host as in a URL: an IPv6 address has brackets
      * @param readPort leads to a standby
      * @param tls {@code off}, {@code optional} or {@code required}
+     * @param publicHost leads to the cloud's virtual address, and needs DNS; null if there is none
      */
-    public record Address(String host, int port, int readPort, String tls) {
+    public record Address(String host, int port, int readPort, String tls, @Omittable String publicHost) {
+
+        /** The address that people are given. */
+        public Address forPeople() {
+            return publicHost == null ? this : new Address(publicHost, port, readPort, tls, null);
+        }
 
         /** The same with the port for reading. */
         public Address forReading() {
-            return new Address(host, readPort, readPort, tls);
+            return new Address(host, readPort, readPort, tls, publicHost);
         }
 
         /** Names and passwords need no escapes. An empty password is left out. */
@@ -163,13 +171,23 @@ public final class DatabaseApi {
         }
     }
 
+    /** The last three are the URLs with the public host, and null without one. */
     public record Login(
             String database, String user, String password, int passwordVersion, Address address, String url, String jdbcUrl,
-            String readUrl) {
+            String readUrl, @Omittable String publicUrl, @Omittable String publicJdbcUrl, @Omittable String publicReadUrl) {
 
         public static Login of(String database, String user, String password, int passwordVersion, Address address) {
+            Optional<Address> named = Optional.of(address.forPeople()).filter(any -> address.publicHost() != null);
             return new Login(database, user, password, passwordVersion, address, address.url(database, user, password),
-                    address.jdbcUrl(database, user, password), address.forReading().url(database, user, password));
+                    address.jdbcUrl(database, user, password), address.forReading().url(database, user, password),
+                    named.map(one -> one.url(database, user, password)).orElse(null),
+                    named.map(one -> one.jdbcUrl(database, user, password)).orElse(null),
+                    named.map(one -> one.forReading().url(database, user, password)).orElse(null));
+        }
+
+        /** The same with the URLs that people are given. */
+        public Login forPeople() {
+            return publicUrl == null ? this : of(database, user, password, passwordVersion, address.forPeople());
         }
 
         /** Without the password. */

@@ -55,8 +55,10 @@ public record Deployment(
      * @param privateAddress where the role's project reaches it, such as {@code cache.shop.internal:6379}
      * @param publicPort its number on the edge machines; null unless it is published
      * @param tlsHost null unless the edge ends TLS
+     * @param publicHost leads to the cloud's virtual address; null without one, or unless the port is published
      */
-    public record DeclaredPort(String name, String privateAddress, @Omittable Integer publicPort, @Omittable String tlsHost) {}
+    public record DeclaredPort(String name, String privateAddress, @Omittable Integer publicPort, @Omittable String tlsHost,
+            @Omittable String publicHost) {}
 
     /** Its flags are null unless they are true. */
     public record DeclaredVolume(

@@ -8,6 +8,7 @@ import io.lazuli.api.Filtered;
 import io.lazuli.api.Nullable;
 import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
+import io.lazuli.api.PublicAddresses;
 import io.lazuli.api.Target;
 import io.lazuli.api.View;
 import io.lazuli.api.storage.PlacementApi.Placement;
@@ -56,16 +57,18 @@ public final class StatusApi {
      * @param problems what is wrong with the copies of the data and what to do, a sentence each
      * @param placement a few seconds old at most, and without the concerns that problems or warnings name
      * @param links null unless a node that seems to be missing is heard, or a link is broken
+     * @param publicUrls of {@link PublicAddresses}; null if the cloud has none
      * @param virtualIp null unless the cloud has one
      */
     public record Status(
             String cloud, String mode, boolean ready, List<Node> nodes, List<Group> groups, List<String> problems,
-            @Omittable Placement placement, @Omittable Links links, @Omittable VirtualIp virtualIp)
+            @Omittable Placement placement, @Omittable Links links, @Omittable Map<String, String> publicUrls,
+            @Omittable VirtualIp virtualIp)
             implements Filtered.WithoutOwners<Status> {
 
         public Status(String cloud, String mode, boolean ready, List<Node> nodes, List<Group> groups, List<String> problems,
                 Placement placement, Links links) {
-            this(cloud, mode, ready, nodes, groups, problems, placement, links, null);
+            this(cloud, mode, ready, nodes, groups, problems, placement, links, null, null);
         }
 
         public Status(String cloud, String mode, boolean ready, List<Node> nodes, List<Group> groups, List<String> problems,
@@ -74,7 +77,16 @@ public final class StatusApi {
         }
 
         public Status with(VirtualIp address) {
-            return new Status(cloud, mode, ready, nodes, groups, problems, placement, links, address);
+            return new Status(cloud, mode, ready, nodes, groups, problems, placement, links, publicUrls, address);
+        }
+
+        public Status with(PublicAddresses addresses) {
+            return new Status(cloud, mode, ready, nodes, groups, problems, placement, links,
+                    addresses.urls().isEmpty() ? null : addresses.urls(), virtualIp);
+        }
+
+        public PublicAddresses publicAddresses() {
+            return publicUrls == null ? PublicAddresses.NONE : new PublicAddresses(publicUrls);
         }
 
         public Links linksOrNone() {
@@ -86,7 +98,7 @@ public final class StatusApi {
         public Status visibleIn(View view) {
             return view.seesCloud() ? this : new Status(cloud, mode, ready,
                     nodes.stream().filter(node -> node.roles().contains(Node.EDGE)).map(Node::forClients).toList(),
-                    List.of(), List.of(), null);
+                    List.of(), List.of(), null).with(publicAddresses());
         }
     }
 

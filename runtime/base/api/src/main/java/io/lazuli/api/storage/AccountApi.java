@@ -20,6 +20,7 @@ import io.lazuli.api.Reveals;
 import io.lazuli.api.Target;
 import io.lazuli.api.View;
 import java.util.List;
+import java.util.Map;
 
 /** Storage accounts, their keys, and what they set for their blobs. */
 public final class AccountApi {
@@ -120,12 +121,14 @@ public final class AccountApi {
 
     public record RollKey(@InPath @Named(Name.ACCOUNT) String account, @InPath @Range(min = 1, max = 2) int key) {}
 
-    public record Endpoints(String blob, String queue, String table) {}
+    /** @param publicUrls those of a cloud with standard ports, by service; null in other clouds */
+    public record Endpoints(String blob, String queue, String table, @Omittable Map<String, String> publicUrls) {}
 
     /** @param url ends with a slash, which the name of an account follows */
     public record BlobAddress(String url) {}
 
-    public record Connection(String connectionString) {
+    /** @param publicConnectionString with the addresses of a cloud with standard ports; null in other clouds */
+    public record Connection(String connectionString, @Omittable String publicConnectionString) {
 
         /** Without the key. */
         @Override
@@ -182,7 +185,8 @@ public final class AccountApi {
         }
     }
 
-    public record Link(String url, long expiresAtMillis) {}
+    /** @param publicUrl the same at the address of a cloud with standard ports; null in other clouds */
+    public record Link(String url, long expiresAtMillis, @Omittable String publicUrl) {}
 
     public record SetBlobSettings(
             @InPath @Named(Name.ACCOUNT) String account,

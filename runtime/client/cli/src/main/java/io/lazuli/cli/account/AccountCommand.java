@@ -1,5 +1,6 @@
 package io.lazuli.cli.account;
 
+import io.lazuli.api.PublicAddresses;
 import io.lazuli.api.Resource;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.storage.AccountApi;
@@ -286,7 +287,8 @@ public final class AccountCommand {
             description = "Prints the connection string with which Azure Storage SDKs use an account.")
     static final class ShowConnectionString extends OneAccount {
 
-        @Option(names = "--node", paramLabel = "ID", description = "The node to connect to (default: the first that is up).")
+        @Option(names = "--node", paramLabel = "ID",
+                description = "The node to connect to (default: the public address, or the first that is up).")
         private String node;
 
         @Option(names = "--key", paramLabel = "1|2", defaultValue = "1",
@@ -302,9 +304,10 @@ public final class AccountCommand {
                 throw new CliException(account() + " has no key " + number + "; 'lazuli account keys " + account()
                         + "' shows its keys");
             }
-            Map<String, String> endpoints = endpoints(admin.call(StatusApi.STATUS));
-            console().print(ConnectionString.of(
-                    account(), key, endpoints.get("queue"), endpoint(endpoints, "table"), endpoint(endpoints, "blob")));
+            StatusApi.Status status = admin.call(StatusApi.STATUS);
+            Map<String, String> endpoints = endpoints(status);
+            console().print(ConnectionString.of(account(), key, endpoints.get("queue"), endpoint(endpoints, "table"),
+                    endpoint(endpoints, "blob"), node == null ? status.publicAddresses() : PublicAddresses.NONE));
             return 0;
         }
 

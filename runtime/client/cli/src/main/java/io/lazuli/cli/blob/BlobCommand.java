@@ -59,6 +59,9 @@ public final class BlobCommand {
         /** Only an owner learns it. */
         boolean keysOff;
 
+        /** Where outside clients reach the account's blobs. Only an owner learns it. */
+        Optional<String> publicUrl = Optional.empty();
+
         @Override
         public final Integer call() {
             try {
@@ -84,6 +87,7 @@ public final class BlobCommand {
             BlobRoute route = BlobRoute.find(admin, Optional.ofNullable(account));
             account = route.account();
             keysOff = route.keysOff();
+            publicUrl = route.publicUrl();
             return route.key().map(key -> client(route.endpoints(), key, admin.trust()))
                     .orElseGet(() -> BlobClient.byProxy(admin, route.endpoints()));
         }
@@ -363,6 +367,9 @@ public final class BlobCommand {
                 description = "What the URL permits, in the letters of Azure's 'sp' (default: r for a blob, rl for a container).")
         private String permissions;
 
+        @Option(names = "--direct", description = "Name a node and its port, also if the cloud has a public address.")
+        private boolean direct;
+
         @Override
         int run(BlobClient client) {
             BlobAddress blob = BlobAddress.parse(address);
@@ -379,9 +386,8 @@ public final class BlobCommand {
             }
             String letters = permissions != null ? permissions : ofContainer ? "rl" : "r";
             if (keysOff) {
-                console().print(admin().call(AccountApi.GRANTING_LINK, new AccountApi.MakeGrantingLink(account,
-                        new AccountApi.LinkGrant(blob.container(), blob.name(), letters, Duration.ofHours(hours).toSeconds())))
-                        .url());
+                print(admin().call(AccountApi.GRANTING_LINK, new AccountApi.MakeGrantingLink(account,
+                        new AccountApi.LinkGrant(blob.container(), blob.name(), letters, Duration.ofHours(hours).toSeconds()))));
                 return 0;
             }
             if (client.signature().isEmpty()) {
@@ -389,13 +395,18 @@ public final class BlobCommand {
                     throw new CliException("this URL needs the key of " + account + ", which only an owner may read; "
                             + "an operator can make one that reads a single blob");
                 }
-                console().print(admin().call(AccountApi.LINK, new AccountApi.MakeLink(account,
-                        new AccountApi.LinkTarget(blob.container(), blob.name(), Duration.ofHours(hours).toSeconds()))).url());
+                print(admin().call(AccountApi.LINK, new AccountApi.MakeLink(account,
+                        new AccountApi.LinkTarget(blob.container(), blob.name(), Duration.ofHours(hours).toSeconds()))));
                 return 0;
             }
-            console().print(client.url(blob) + "?" + client.signature().get().of(
+            String url = publicUrl.filter(any -> !direct).map(root -> root + blob.path()).orElse(client.url(blob));
+            console().print(url + "?" + client.signature().get().of(
                     blob.container(), ofContainer ? null : blob.name(), letters, Instant.now().plus(Duration.ofHours(hours))));
             return 0;
+        }
+
+        private void print(AccountApi.Link link) {
+            console().print(direct || link.publicUrl() == null ? link.url() : link.publicUrl());
         }
     }
 }

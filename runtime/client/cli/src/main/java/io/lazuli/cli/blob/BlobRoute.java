@@ -25,7 +25,8 @@ import java.util.Optional;
  * @param key empty if the endpoints are those of the management API, which signs the requests
  * @param keysOff only an owner learns it
  */
-public record BlobRoute(String account, List<String> endpoints, Optional<String> key, boolean keysOff) {
+public record BlobRoute(String account, List<String> endpoints, Optional<String> key, boolean keysOff,
+        Optional<String> publicUrl) {
 
     /** Without an account, it takes the project's own. */
     public static BlobRoute find(AdminClient admin, Optional<String> named) {
@@ -47,13 +48,15 @@ public record BlobRoute(String account, List<String> endpoints, Optional<String>
         if (Boolean.TRUE.equals(keys.off())) {
             return byProxy(admin, account, true);
         }
-        List<String> endpoints = admin.call(StatusApi.STATUS).nodes().stream().filter(node -> node.state().equals("up"))
+        StatusApi.Status status = admin.call(StatusApi.STATUS);
+        List<String> endpoints = status.nodes().stream().filter(node -> node.state().equals("up"))
                 .map(node -> node.endpoints().getOrDefault("blob", "")).filter(endpoint -> !endpoint.isEmpty())
                 .map(endpoint -> endpoint + "/" + account).toList();
         if (endpoints.isEmpty() || keys.key1().isEmpty()) {
             throw new CliException("no node that serves the blobs of " + account + " is up; 'lazuli status' shows the nodes");
         }
-        return new BlobRoute(account, endpoints, Optional.of(keys.key1()), false);
+        return new BlobRoute(account, endpoints, Optional.of(keys.key1()), false,
+                status.publicAddresses().ofAccount("blob", account));
     }
 
     /** For requests to the storage proxy of the management API. */
@@ -67,7 +70,8 @@ public record BlobRoute(String account, List<String> endpoints, Optional<String>
 
     private static BlobRoute byProxy(AdminClient admin, String account, boolean keysOff) {
         return new BlobRoute(account, admin.endpoints().stream()
-                .map(node -> node + Endpoint.BASE + "/storage/" + account + "/blob").toList(), Optional.empty(), keysOff);
+                .map(node -> node + Endpoint.BASE + "/storage/" + account + "/blob").toList(), Optional.empty(), keysOff,
+                Optional.empty());
     }
 
     /** Nodes of earlier releases do not tell it. */

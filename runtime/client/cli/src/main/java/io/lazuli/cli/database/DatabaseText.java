@@ -39,8 +39,9 @@ final class DatabaseText {
         Table facts = new Table("Database", database.name()).row("Project", database.project()).row("State", database.state())
                 .row("Engine", engine(database)).row("Id", database.id())
                 .row("Created", Instant.ofEpochMilli(database.createdAtMillis()).truncatedTo(ChronoUnit.SECONDS))
-                .row("Failovers", database.failovers()).row("URL", database.address().url(database.name(), database.user(), ""))
-                .row("Read URL", database.address().forReading().url(database.name(), database.user(), ""));
+                .row("Failovers", database.failovers())
+                .row("URL", database.address().forPeople().url(database.name(), database.user(), ""))
+                .row("Read URL", database.address().forPeople().forReading().url(database.name(), database.user(), ""));
         addOptions(facts, database);
         archive.ifPresent(found -> ArchiveText.addTo(facts, found));
         Table logins = new Table("LOGIN", "ACCESS", "ROLE", "USER");
@@ -85,7 +86,8 @@ final class DatabaseText {
                 : database.settings().entrySet().stream().map(Object::toString).sorted().collect(Collectors.joining(" "));
     }
 
-    static String of(DatabaseApi.Login login) {
+    static String of(DatabaseApi.Login told) {
+        DatabaseApi.Login login = told.forPeople();
         return new Table("User", login.user()).row("Password", login.password()).row("URL", login.url())
                 .row("JDBC URL", login.jdbcUrl()).row("Read URL", login.readUrl()).toString();
     }

@@ -14,11 +14,17 @@ abstract class NewDatabase extends OneDatabase {
     final void report(Reply<Database> made, String headline) {
         DatabaseApi.Login login = login(made.value());
         if (json()) {
-            printJson(((ObjectNode) made.json()).put("password", login.password()).put("url", login.url())
-                    .put("jdbcUrl", login.jdbcUrl()).put("readUrl", login.readUrl()));
+            ObjectNode json = ((ObjectNode) made.json()).put("password", login.password()).put("url", login.url())
+                    .put("jdbcUrl", login.jdbcUrl()).put("readUrl", login.readUrl());
+            printJson(login.publicUrl() == null ? json : json.put("publicUrl", login.publicUrl())
+                    .put("publicJdbcUrl", login.publicJdbcUrl()).put("publicReadUrl", login.publicReadUrl()));
         } else {
             console().print(headline);
-            console().print(new Table("URL", login.url()).row("JDBC URL", login.jdbcUrl()).toString());
+            console().print(new Table("URL", login.forPeople().url()).row("JDBC URL", login.forPeople().jdbcUrl()).toString());
+            if (login.publicUrl() != null && !login.address().tls().equals("off")) {
+                console().note("To check the certificate, use sslmode=verify-full, and name the cloud's CA in sslrootcert."
+                        + " On a node, 'sudo lazuli certs trust' shows its file.");
+            }
             made.value().problems().forEach(problem -> console().note("lazuli: warning: " + problem));
         }
     }

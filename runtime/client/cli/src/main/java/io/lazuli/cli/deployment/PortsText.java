@@ -25,6 +25,10 @@ public final class PortsText {
     }
 
     private static String reach(Deployment.DeclaredPort port) {
+        if (port.publicHost() != null) {
+            return port.tlsHost() == null ? "public at " + port.publicHost() + ":" + port.publicPort()
+                    : "public at " + port.tlsHost() + ":" + port.publicPort() + ", with TLS";
+        }
         return port.publicPort() == null ? "private" : "public at port " + port.publicPort() + " of each edge machine"
                 + (port.tlsHost() == null ? "" : ", with TLS for " + port.tlsHost());
     }

@@ -1,8 +1,10 @@
 package io.lazuli.cli.local;
 
+import io.lazuli.api.PublicAddresses;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /** What Azure's SDKs are given to find an account of a cloud. */
@@ -18,7 +20,7 @@ public final class ConnectionString {
     public static String development(LocalNode node) {
         Map<String, String> endpoints = node.conf().endpoints();
         return of(ACCOUNT, node.conf().secured().accountKey().orElse(ACCOUNT_KEY), endpoints.get("queue"),
-                Optional.of(endpoints.get("table")), Optional.of(endpoints.get("blob")));
+                Optional.of(endpoints.get("table")), Optional.of(endpoints.get("blob")), PublicAddresses.NONE);
     }
 
     /** What {@code up} tells clients. The short form means the emulator's addresses, whichever cloud has them. */
@@ -35,13 +37,20 @@ public final class ConnectionString {
         return "Azure Storage clients:" + (asEmulator ? " UseDevelopmentStorage=true, or" : "") + "\n  " + development(node);
     }
 
-    /** @param queueEndpoint {@code http://host:port}, so also the others */
+    /**
+     * The public addresses go before the endpoints.
+     *
+     * @param queueEndpoint {@code http://host:port}, so also the others
+     */
     public static String of(String account, String key, String queueEndpoint, Optional<String> tableEndpoint,
-            Optional<String> blobEndpoint) {
-        return "DefaultEndpointsProtocol=" + (queueEndpoint.startsWith("https:") ? "https" : "http") + ";AccountName=" + account
+            Optional<String> blobEndpoint, PublicAddresses addresses) {
+        BinaryOperator<String> url =
+                (service, endpoint) -> addresses.ofAccount(service, account).orElse(endpoint + "/" + account);
+        String queues = url.apply("queue", queueEndpoint);
+        return "DefaultEndpointsProtocol=" + (queues.startsWith("https:") ? "https" : "http") + ";AccountName=" + account
                 + ";AccountKey=" + key + ";"
-                + blobEndpoint.map(endpoint -> "BlobEndpoint=" + endpoint + "/" + account + ";").orElse("") + "QueueEndpoint="
-                + queueEndpoint + "/" + account
-                + ";" + tableEndpoint.map(endpoint -> "TableEndpoint=" + endpoint + "/" + account + ";").orElse("");
+                + blobEndpoint.map(endpoint -> "BlobEndpoint=" + url.apply("blob", endpoint) + ";").orElse("")
+                + "QueueEndpoint=" + queues + ";"
+                + tableEndpoint.map(endpoint -> "TableEndpoint=" + url.apply("table", endpoint) + ";").orElse("");
     }
 }

@@ -17,10 +17,12 @@ import io.lazuli.kernel.files.CloudFiles;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.MembersFile;
 import io.lazuli.kernel.files.SettingsFile;
+import io.lazuli.kernel.ports.StandardPorts;
 import io.lazuli.net.client.Trust;
 import io.lazuli.net.tls.TlsMode;
 import io.lazuli.net.tls.TlsSettings;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -142,6 +144,11 @@ public record InstalledNode(Path directory, Map<String, String> shell) {
         String key = "lazuli.admin.console-origins";
         return read((own, files) -> Optional.of(resolved(own, files.next())).filter(config -> config.hasPath(key))
                 .flatMap(config -> config.getStringList(key).stream().findFirst()).map(url -> url.replaceFirst("/$", "")));
+    }
+
+    /** The address that one edge node holds, if the cloud has one. */
+    public Optional<InetAddress> virtualIp() {
+        return read((own, files) -> StandardPorts.of(resolved(own, files.next())).flatMap(StandardPorts::virtualIp));
     }
 
     /** Without the variables. */

@@ -48,6 +48,7 @@ public final class ConsoleCommand extends CloudCommand {
         String obstacle = "it does not lead to one node over HTTPS";
         try {
             List<InetAddress> nodes = new ArrayList<>();
+            options().installed().flatMap(InstalledNode::virtualIp).ifPresent(nodes::add);
             for (String endpoint : admin.endpoints()) {
                 nodes.add(InetAddress.getByName(URI.create(endpoint).getHost()));
             }

@@ -3,6 +3,7 @@ package io.lazuli.cli.status;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.ApiJson;
+import io.lazuli.api.PublicAddresses;
 import io.lazuli.api.access.IsolationApi;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
@@ -100,6 +101,7 @@ public final class StatusCommand extends CloudCommand {
             if (status.value().placement() != null) {
                 console().print("\n" + PlacementText.summary(status.value().placement()));
             }
+            printPublicAddresses(status.value().publicAddresses());
             printRoom(status.value().nodes().stream().filter(node -> node.room() != null).toList());
             printSentences(deployments.stream().flatMap(one -> ScalingText.of(one).stream()).toList(), "roles have a scale rule");
             printSentences(deployments.stream().flatMap(one -> BlobsText.of(one).stream()).toList(), "roles take blobs");
@@ -292,6 +294,14 @@ public final class StatusCommand extends CloudCommand {
     private static String withNode(String warning, String node) {
         return warning.startsWith("the disk ") && warning.contains(" /") && !warning.contains(node)
                 ? "on " + node + ", " + warning : warning;
+    }
+
+    private void printPublicAddresses(PublicAddresses addresses) {
+        if (!addresses.urls().isEmpty()) {
+            Table table = new Table("SERVICE", "PUBLIC ADDRESS");
+            addresses.urls().forEach((service, url) -> table.row(service, url.replace(PublicAddresses.ACCOUNT, "ACCOUNT")));
+            console().print("\n" + table);
+        }
     }
 
     private void printRoom(List<StatusApi.Node> nodes) {

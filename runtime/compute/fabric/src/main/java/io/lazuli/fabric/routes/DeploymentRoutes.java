@@ -48,10 +48,11 @@ import java.util.function.Function;
  * What the API does with deployments and instances.
  *
  * @param urls where clients reach a role, its default address first
+ * @param edgeHost where clients reach public ports, if the cloud has a virtual address
  */
 public record DeploymentRoutes(
         FabricService fabric, Function<WebRoleInfo, List<String>> urls, NodeUses uses, BlobFeeds blobFeeds,
-        VolumeForecasts forecasts) {
+        VolumeForecasts forecasts, Optional<String> edgeHost) {
 
     /** Tells what a removal would do with the volumes of a name. */
     public interface VolumeForecasts {
@@ -63,7 +64,11 @@ public record DeploymentRoutes(
     }
 
     public DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<String>> urls) {
-        this(fabric, urls, NodeUses.none(), BlobFeeds.NONE, VolumeForecasts.NONE);
+        this(fabric, urls, Optional.empty());
+    }
+
+    DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<String>> urls, Optional<String> edgeHost) {
+        this(fabric, urls, NodeUses.none(), BlobFeeds.NONE, VolumeForecasts.NONE, edgeHost);
     }
 
     public void addTo(Routes routes) {
@@ -177,13 +182,14 @@ public record DeploymentRoutes(
                 one.shared() ? true : null, one.readOnly() ? true : null)).toList();
     }
 
-    private static List<Deployment.DeclaredPort> portsOf(String deployment, RoleInfo role) {
+    private List<Deployment.DeclaredPort> portsOf(String deployment, RoleInfo role) {
         NetworkOptions network = role.exposure().options();
         return network.ports().keySet().stream().sorted().map(name -> {
             Optional<PublicPort> published = network.published().stream().filter(port -> port.name().equals(name)).findAny();
             return new Deployment.DeclaredPort(name, PrivateName.of(deployment, role.name()) + ":" + network.ports().get(name),
                     published.map(PublicPort::port).orElse(null),
-                    published.map(PublicPort::tlsHost).filter(host -> !host.isEmpty()).orElse(null));
+                    published.map(PublicPort::tlsHost).filter(host -> !host.isEmpty()).orElse(null),
+                    published.flatMap(any -> edgeHost).orElse(null));
         }).toList();
     }
 

@@ -44,10 +44,11 @@ import java.util.function.Supplier;
  * @param urls where clients reach a role, its default address first
  */
 public record UpdateRoutes(
-        FabricService fabric, PackageSource packages, Function<WebRoleInfo, List<String>> urls, Supplier<BuildResults> builds) {
+        FabricService fabric, PackageSource packages, Function<WebRoleInfo, List<String>> urls, Supplier<BuildResults> builds,
+        Optional<String> edgeHost) {
 
     public UpdateRoutes(FabricService fabric, PackageSource packages, Function<WebRoleInfo, List<String>> urls) {
-        this(fabric, packages, urls, () -> BuildResults.NONE);
+        this(fabric, packages, urls, () -> BuildResults.NONE, Optional.empty());
     }
 
     public void addTo(Routes routes) {
@@ -114,7 +115,7 @@ public record UpdateRoutes(
         Map<String, Map<String, String>> settings = ChangeParameters.settings(request.change().settings());
         Map<String, List<Route>> webRoutes = ChangeParameters.routes(request.change().routes());
         return call.upload(file -> fabric.on(call).deploy(request.name(), file, counts, settings, webRoutes))
-                .thenApply(created -> new Answer<>(201, new DeploymentRoutes(fabric, urls).deployment(created)));
+                .thenApply(created -> new Answer<>(201, new DeploymentRoutes(fabric, urls, edgeHost).deployment(created)));
     }
 
     private CompletionStage<Answer<Deployed>> deploy(UpdateApi.Deploy request, Call call) {

@@ -38,6 +38,7 @@ import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.identity.ManagedIdentities;
+import io.lazuli.service.CloudAddresses;
 import io.lazuli.service.DeploymentInstances;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
@@ -151,10 +152,11 @@ public final class NodeFabric implements Service {
         node.health(storeServes -> Hooks.HealthCheck.probe("roles", fabric.deployments()));
         node.routes(routes -> {
             WebUrls urls = node.require(WebUrls.class);
-            new DeploymentRoutes(fabric, urls::of, NodeUses.of(node.system()), blobFeeds, FabricService::volumesAtRemoval)
-                    .addTo(routes);
+            Optional<String> edgeHost = CloudAddresses.edgeHost(node.config());
+            new DeploymentRoutes(fabric, urls::of, NodeUses.of(node.system()), blobFeeds, FabricService::volumesAtRemoval,
+                    edgeHost).addTo(routes);
             new UpdateRoutes(fabric, packages, urls::of,
-                    () -> node.all(BuildResults.class).stream().findAny().orElse(BuildResults.NONE)).addTo(routes);
+                    () -> node.all(BuildResults.class).stream().findAny().orElse(BuildResults.NONE), edgeHost).addTo(routes);
             new PackageRoutes(packages, fabric).addTo(routes);
             new TrafficRoutes(fabric, node.require(TrafficSurvey.class)).addTo(routes);
             new JobRoutes(fabric).addTo(routes);

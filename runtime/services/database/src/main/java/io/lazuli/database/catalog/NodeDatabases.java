@@ -13,6 +13,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.tls.TlsMode;
+import io.lazuli.service.CloudAddresses;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.RowKind;
@@ -90,7 +91,7 @@ public final class NodeDatabases implements Service {
     private static DatabaseApi.Address address(Config config, String host) {
         return new DatabaseApi.Address(host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host,
                 PortTable.DATABASE.advertised(config), PortTable.DATABASE_READ.advertised(config),
-                TlsMode.ofPort(config, PortTable.DATABASE.name()).word());
+                TlsMode.ofPort(config, PortTable.DATABASE.name()).word(), CloudAddresses.edgeHost(config).orElse(null));
     }
 
     private record Retiring(NodeIntentSync nodes) implements Hooks.Retire {

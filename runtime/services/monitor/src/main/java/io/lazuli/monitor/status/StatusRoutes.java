@@ -1,5 +1,6 @@
 package io.lazuli.monitor.status;
 
+import io.lazuli.api.PublicAddresses;
 import io.lazuli.api.Routes;
 import io.lazuli.api.monitor.Links;
 import io.lazuli.api.monitor.StatusApi;
@@ -22,9 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Shows the state of the cloud, when asked and as the events of {@code /live}. */
-public record StatusRoutes(
-        CloudView cloud, DiagnosisOperations diagnosis, FabricService fabric, NodeUses uses, Hooks.RecentPlacement placement,
-        Optional<VirtualIpSurvey> virtualIp) {
+public record StatusRoutes(CloudView cloud, DiagnosisOperations diagnosis, FabricService fabric, NodeUses uses,
+        Hooks.RecentPlacement placement, PublicAddresses addresses, Optional<VirtualIpSurvey> virtualIp) {
 
     public void addTo(Routes routes) {
         routes.answer(StatusApi.READY, (request, call) -> cloud.readiness()
@@ -46,7 +46,8 @@ public record StatusRoutes(
                 status.cloud(), status.mode(), status.ready(), status.nodes().stream().map(node -> node(node, used)).toList(),
                 status.groups().stream().map(StatusRoutes::group).toList(), status.problems(), null,
                 status.links().equals(Links.NONE) ? null : status.links()))
-                .thenCombine(placement.read(), (status, placed) -> placed.map(one -> withPlacement(status, one)).orElse(status));
+                .thenCombine(placement.read(), (status, placed) -> placed.map(one -> withPlacement(status, one)).orElse(status))
+                .thenApply(status -> status.with(addresses));
     }
 
     /** A holder of chunks that is gone is a problem even if it is no voter. Scripts and older clients read only the problems. */

@@ -19,6 +19,7 @@ import io.lazuli.security.AccountKeys;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.identity.Authenticator;
 import io.lazuli.security.identity.Delegations;
+import io.lazuli.service.CloudAddresses;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.RowKind;
@@ -110,7 +111,7 @@ public final class NodeAccounts implements Service {
                 new AccountRoutes(all, new AccountBlobSettings(services.blobs(), all, node.formatLevel())).addTo(routes);
                 new LinkRoutes(all,
                         () -> new StorageIdentities(node.require(Authenticator.class), node.require(Delegations.class)),
-                        node.clock()).addTo(routes);
+                        node.clock(), CloudAddresses.of(node.config())).addTo(routes);
             });
         }
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.lazuli.api.Caller;
+import io.lazuli.api.PublicAddresses;
 import io.lazuli.api.storage.AccountApi;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.security.ConfiguredAccounts;
@@ -17,6 +18,7 @@ import io.lazuli.storage.service.manage.AccountOperations;
 import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -47,6 +49,12 @@ class LinkRoutesTest {
     }
 
     @Test
+    void aLinkHasTheSameSignatureAtThePublicAddress() {
+        AccountApi.Link link = link("papers", "a");
+        assertEquals(link.url().replace("http://127.0.0.1:1/shop", "https://shop.blob.example.org"), link.publicUrl());
+    }
+
+    @Test
     void dotsInANameSurviveAClientThatNormalisesTheLink() {
         assertEquals("/shop/$web/a/../b", URI.create(link("$web", "a/../b").url()).normalize().getPath());
     }
@@ -57,7 +65,8 @@ class LinkRoutesTest {
     }
 
     private AccountApi.Link link(String container, String blob) {
-        return new LinkRoutes(accounts, () -> null, clock)
+        return new LinkRoutes(accounts, () -> null, clock,
+                new PublicAddresses(Map.of("blob", "https://{account}.blob.example.org")))
                 .link("shop", new AccountApi.LinkGrant(container, blob, "r", 60), URI.create("http://127.0.0.1:1/shop"),
                         Caller.ADMIN)
                 .toCompletableFuture().join();

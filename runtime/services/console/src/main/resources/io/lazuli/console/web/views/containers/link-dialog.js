@@ -22,7 +22,8 @@ export async function askForLink({ account, container, name }) {
   if (!link) return;
   const shown = dialog({
     title: 'Your link is ready',
-    body: [copyField(link.url, 'link'), h('p', { class: 'muted' }, `It works until ${formatTime(link.expiresAtMillis)}.`)],
+    body: [copyField(link.publicUrl ?? link.url, 'link'),
+      h('p', { class: 'muted' }, `It works until ${formatTime(link.expiresAtMillis)}.`)],
     actions: button('Done', { kind: 'primary', onclick: () => shown.close() }),
   });
 }

@@ -78,10 +78,13 @@ const copyTable = () => table({
 });
 
 function loginFields({ name, user, address }, owner, signal) {
-  const secret = key => async () => (await api.get(path`/databases/${name}/password`, { signal }))[key];
+  const secret = key => async () => {
+    const login = await api.get(path`/databases/${name}/password`, { signal });
+    return { url: login.publicUrl, jdbcUrl: login.publicJdbcUrl, readUrl: login.publicReadUrl }[key] ?? login[key];
+  };
   return copyFields([
     ['In service.conf', copyField(`databases = [${name}]`, 'line for service.conf')],
-    ['Address', copyField(`${address.host}:${address.port}`, 'address')],
+    ['Address', copyField(`${address.publicHost ?? address.host}:${address.port}`, 'address')],
     ['User', copyField(user, 'user')],
     ...owner ? Object.entries(SECRET_VALUES).map(([key, label]) => [label, hiddenValue(label, secret(key))]) : [],
   ]);

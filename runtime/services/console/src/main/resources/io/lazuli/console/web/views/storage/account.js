@@ -63,8 +63,12 @@ async function figures(account, signal) {
 }
 
 async function connection(account, signal) {
-  const read = async () => (await api.get(path`/accounts/${account}/connection-string`, { signal })).connectionString;
-  const urls = await api.get(path`/accounts/${account}/endpoints`, { signal });
+  const read = async () => {
+    const told = await api.get(path`/accounts/${account}/connection-string`, { signal });
+    return told.publicConnectionString ?? told.connectionString;
+  };
+  const endpoints = await api.get(path`/accounts/${account}/endpoints`, { signal });
+  const urls = endpoints.publicUrls ?? endpoints;
   return copyFields([
     ['Connection string', hiddenValue('connection string', read)],
     ...Object.entries(ENDPOINTS).map(([service, label]) => [label, copyField(urls[service], label.toLowerCase())]),
