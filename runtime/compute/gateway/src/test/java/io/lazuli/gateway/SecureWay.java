@@ -12,6 +12,7 @@ import io.lazuli.net.certificate.CaDirectory;
 import io.lazuli.net.certificate.Identity;
 import io.lazuli.net.certificate.KeyStores;
 import io.lazuli.net.listen.ClientPorts;
+import io.lazuli.net.listen.PortSecurity;
 import io.lazuli.net.relay.PortRelay;
 import io.lazuli.net.tls.CloudTls;
 import io.lazuli.net.tls.ServerCertificates;
@@ -67,6 +68,11 @@ final class SecureWay {
                 Optional.of(new GatewaySettings.Relays(tls.nodes().orElseThrow(), "elsewhere:1")));
     }
 
+    /** For another port of the same node. */
+    PortSecurity security() {
+        return settings(ConfigFactory.defaultReference()).security();
+    }
+
     ServerCertificates certificates() {
         return tls.certificates();
     }
@@ -90,8 +96,16 @@ final class SecureWay {
     }
 
     private SSLSocket connect(int port, List<SNIServerName> names, String... protocols) throws IOException {
+        return secure(new Socket(LOOPBACK, port), names, protocols);
+    }
+
+    SSLSocket secure(Socket plain, String name, String protocol) throws IOException {
+        return secure(plain, List.of(new SNIHostName(name)), protocol);
+    }
+
+    private SSLSocket secure(Socket plain, List<SNIServerName> names, String... protocols) throws IOException {
         SSLSocket socket = (SSLSocket) KeyStores.context(Optional.empty(), KeyStores.trusting(ca.authorities()))
-                .getSocketFactory().createSocket(LOOPBACK, port);
+                .getSocketFactory().createSocket(plain, LOOPBACK, plain.getPort(), true);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setServerNames(names);
         parameters.setApplicationProtocols(protocols);

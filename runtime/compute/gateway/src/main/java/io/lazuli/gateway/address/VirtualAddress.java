@@ -91,7 +91,7 @@ public final class VirtualAddress {
                 new Hooks.DiagnosisTopic(StatusApi.VirtualIp.TOPIC, () -> new StatusApi.VirtualIp.Share(own.claim.holds())));
         node.onStop(StopStage.YIELD, own::yieldAddress);
         node.metrics("virtual-ip",
-                samples -> samples.flag("lazuli.gateway.virtual-ip", "1 while this node holds the address", own.claim.holds()));
+                samples -> samples.flag("lazuli.gateway.virtual.ip", "1 while this node holds the address", own.claim.holds()));
     }
 
     private static Optional<Path> hookOf(Config config) {
