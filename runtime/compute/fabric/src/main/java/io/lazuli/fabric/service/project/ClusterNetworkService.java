@@ -117,7 +117,8 @@ record ClusterNetworkService(CloudProjects projects, NetworkSupport support, Cal
 
     private CompletionStage<NetworkApi.Changed> changePublicPorts(List<PortRange> ranges, UnaryOperator<ProjectTable> change) {
         List<String> warnings = ranges.stream().allMatch(range -> range.first() >= FIRST_UNPRIVILEGED_PORT) ? List.of()
-                : List.of("an edge node needs the capability CAP_NET_BIND_SERVICE for a port below " + FIRST_UNPRIVILEGED_PORT);
+                : List.of("an edge node cannot listen at a port below " + FIRST_UNPRIVILEGED_PORT
+                        + " by default; publish a higher one, and forward to it in the firewall");
         return change(before -> projects.inventory().thenCompose(inventory -> {
             ReservedPorts reserved = ReservedPorts.of(support.node().system());
             ranges.forEach(range -> reserved.firstIn(range).ifPresent(port -> {
