@@ -13,6 +13,7 @@ public final class Area {
     public static final String ACCESS = "access";
     public static final String ACCOUNTS = "accounts";
     public static final String ACTORS = "actors";
+    public static final String ADDRESS = "address";
     public static final String ALERTS = "alerts";
     public static final String BUILDS = "builds";
     public static final String COMMANDS = "commands";

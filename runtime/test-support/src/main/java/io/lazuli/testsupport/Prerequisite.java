@@ -33,6 +33,8 @@ public enum Prerequisite {
             "command -v buildah && command -v skopeo && command -v docker-registry"),
     LANDLOCK("Run on Linux 5.13 or newer with Landlock turned on, and install the package perl.",
             "test \"$(uname)\" = Linux && /usr/bin/perl -e 'exit(syscall(444, 0, 0, 1) < 1)'"),
+    KEEPALIVED("Install the packages keepalived, haproxy, nftables and dnsmasq-base.",
+            "PATH=$PATH:/usr/sbin; for tool in keepalived haproxy nft dnsmasq; do command -v $tool || exit; done"),
     LIBREOFFICE("Install the packages libreoffice-writer, libreoffice-calc, libreoffice-impress and fonts-dejavu-core.",
             "for part in swriter scalc simpress; do ls /usr/lib*/libreoffice/program/$part || exit; done"),
     LITMUS("Install the package litmus.", "command -v litmus"),

@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@code init}, {@code join} and {@code leave} as root of machines that are namespaces. The steps are in a script. */
-@Tag(Area.MACHINES)
+/** Runs {@code init}, {@code join} and {@code leave} as root of machines that are namespaces. The steps are in scripts. */
 @Needs({Prerequisite.NAMESPACES, Prerequisite.BUBBLEWRAP, Prerequisite.ROUTER, Prerequisite.PERL,
         Prerequisite.OVERLAYS, Prerequisite.SYSTEMD_ANALYZE, Prerequisite.CURL, Prerequisite.POSTGRESQL})
 class SeveralMachinesIT {
@@ -25,10 +24,22 @@ class SeveralMachinesIT {
     private static final long MAX_MINUTES = 30;
 
     @Test
+    @Tag(Area.MACHINES)
     void fiveCommandsMakeACloudThatOutlivesItsFirstMachine(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path work)
             throws Exception {
+        run("machines", work);
+    }
+
+    @Test
+    @Tag(Area.ADDRESS)
+    @Needs({Prerequisite.KEEPALIVED, Prerequisite.PEBBLE, Prerequisite.OPENSSL, Prerequisite.PYTHON})
+    void aSiteAtOneAddressOutlivesItsHolder(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path work) throws Exception {
+        run("address", work);
+    }
+
+    private static void run(String name, Path work) throws Exception {
         Path log = work.resolve("output.log");
-        Process script = new ProcessBuilder("bash", RUNTIME + "/dist/src/test/sh/machines", RUNTIME + "/node/target/lazuli",
+        Process script = new ProcessBuilder("bash", RUNTIME + "/dist/src/test/sh/" + name, RUNTIME + "/node/target/lazuli",
                 System.getProperty("java.home"), LongForm.isOn() ? "long" : "short")
                 .directory(work.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
