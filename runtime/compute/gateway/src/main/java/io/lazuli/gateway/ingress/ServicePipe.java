@@ -1,14 +1,21 @@
 package io.lazuli.gateway.ingress;
 
 import io.lazuli.net.listen.PipedClients;
+import io.lazuli.net.listen.TlsChannels;
 import io.lazuli.net.relay.StreamEnd;
 import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.util.concurrent.ScheduledFuture;
 import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +24,10 @@ final class ServicePipe {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServicePipe.class);
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
+    /** After the service has ended the connection, the visitor may take its last bytes for so long. */
+    private static final long MAX_DRAIN_SECONDS = 300;
+    /** For so long after those bytes have left, the visitor may end its side. */
+    private static final long LINGER_SECONDS = 2;
 
     private ServicePipe() {}
 
@@ -31,6 +42,7 @@ final class ServicePipe {
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel created) {
+                        created.pipeline().addLast(new EndOfService(channel));
                         inner.attach(created);
                     }
                 }).bind(PipedClients.nextSource(), 0);
@@ -50,6 +62,30 @@ final class ServicePipe {
                 }
             });
         });
+    }
+
+    /** The service counts a connection only until it closes it, so a visitor must not keep the pipe open beyond that. */
+    private static final class EndOfService extends ChannelInboundHandlerAdapter {
+
+        private final Channel visitor;
+
+        EndOfService(Channel visitor) {
+            this.visitor = visitor;
+        }
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext context, Object event) {
+            context.fireUserEventTriggered(event);
+            if (event instanceof ChannelInputShutdownEvent) {
+                closeAfter(MAX_DRAIN_SECONDS);
+                visitor.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(flushed -> closeAfter(LINGER_SECONDS));
+            }
+        }
+
+        private void closeAfter(long seconds) {
+            ScheduledFuture<?> timeout = visitor.eventLoop().schedule(() -> TlsChannels.abort(visitor), seconds, TimeUnit.SECONDS);
+            visitor.closeFuture().addListener(closed -> timeout.cancel(false));
+        }
     }
 
     private static void fail(StreamEnd outer, StreamEnd inner, InetSocketAddress service, Throwable cause) {
