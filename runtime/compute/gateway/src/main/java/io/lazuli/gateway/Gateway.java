@@ -142,7 +142,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     /** @param majority what {@code /ready/majority} needs beside {@code /ready}; called on event loops */
-    public void judgeMajorityBy(BooleanSupplier majority) {
+    public void answerMajorityProbeBy(BooleanSupplier majority) {
         shared.provenMajority = majority;
     }
 

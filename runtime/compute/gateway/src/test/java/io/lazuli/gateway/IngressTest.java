@@ -154,7 +154,7 @@ class IngressTest extends GatewayFixture {
         Wire client = closedLater(new Wire(connect(VISITOR)));
         ask(client, LOOPBACK, "/ready/majority").expect(200);
 
-        gateway.judgeMajorityBy(() -> false);
+        gateway.answerMajorityProbeBy(() -> false);
 
         ask(client, LOOPBACK, "/ready").expect(200);
         assertEquals("not ready: this node reaches no majority\n", ask(client, LOOPBACK, "/ready/majority").expect(503));

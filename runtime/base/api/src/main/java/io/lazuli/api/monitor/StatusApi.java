@@ -108,8 +108,8 @@ public final class StatusApi {
         /** Of the diagnosis. An edge node answers with a {@link Share}. */
         public static final String TOPIC = "virtual-ip";
 
-        /** What one node says of itself. */
-        public record Share(boolean holds) {}
+        /** @param held the virtual address that the node holds, or empty. Nodes differ while the address is being changed */
+        public record Share(String held) {}
 
         /** What is wrong and what to do, unless exactly one node holds it. */
         public Optional<String> problem() {

@@ -7,6 +7,7 @@ import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,6 +76,12 @@ public record StandardPorts(
         return AddressRange.address(text).filter(address -> address instanceof Inet4Address
                 && address.getHostAddress().equals(text) && !address.isLoopbackAddress() && !address.isLinkLocalAddress()
                 && address.getAddress()[0] != 0 && Byte.toUnsignedInt(address.getAddress()[0]) < FIRST_RESERVED_OCTET);
+    }
+
+    /** The first IPv4 address of a node's host. It may ask DNS. */
+    public static InetAddress ipv4Of(String host) throws UnknownHostException {
+        return Stream.of(InetAddress.getAllByName(host)).filter(Inet4Address.class::isInstance).findFirst()
+                .orElseThrow(() -> new UnknownHostException(host + " has no IPv4 address"));
     }
 
     /** The node's port to which the machine forwards both standard ports. */

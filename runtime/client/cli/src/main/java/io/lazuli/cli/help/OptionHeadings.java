@@ -36,6 +36,8 @@ public final class OptionHeadings {
                     "--image, --port, --kind, --entrypoint, --user, --workdir, --registry-secret, --web, --profile"),
             new Heading(UPDATES, "The update", "--staged, --pause-after, --min-ready, --health-timeout, --yes, --fail-on-loss"),
             new Heading(UPDATES, "Packages with a setup", "--setup, --no-setup, --owner"),
+            new Heading("init, expose", "The ports 80 and 443",
+                    "--standard-ports, --acme, --acme-directory, --acme-ca, --virtual-ip, --public-console"),
             new Heading("scale", "The scale rule", "--auto, --min, --max, --messages-per-instance, --queue,"
                     + " --requests-per-instance, --work-per-instance, --cpu-percent, --timetable, --time-zone, --shrink-after"),
             new Heading("restore", "Which backup", "--at, --generation, --cloud, --key-file, --passphrase-file"),

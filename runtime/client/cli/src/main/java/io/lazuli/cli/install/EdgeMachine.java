@@ -9,7 +9,6 @@ import io.lazuli.kernel.ports.Port;
 import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.kernel.ports.StandardPorts;
 import java.io.IOException;
-import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.UnknownHostException;
@@ -17,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,6 +32,8 @@ record EdgeMachine(InetAddress host, InetAddress listen, int ingressPort, Option
         List<Integer> clientPorts, List<Integer> nodePorts) {
 
     private static final int PING_TIMEOUT_MILLIS = 1_000;
+    private static final String NAT_TRIAL =
+            "add table ip lazuli_trial; add chain ip lazuli_trial trial { type nat hook prerouting priority -100; }";
 
     /** Of a node that does not exist yet. */
     static EdgeMachine of(NodeSpec node, Optional<InetAddress> virtualIp) {
@@ -58,8 +60,7 @@ record EdgeMachine(InetAddress host, InetAddress listen, int ingressPort, Option
 
     private static InetAddress resolved(String host) {
         try {
-            return Stream.of(InetAddress.getAllByName(host)).filter(Inet4Address.class::isInstance).findFirst()
-                    .orElseThrow(() -> new UnknownHostException(host));
+            return StandardPorts.ipv4Of(host);
         } catch (UnknownHostException e) {
             throw new CliException("the ports 80 and 443 need IPv4, and this machine finds no such address for " + host);
         }
@@ -72,6 +73,10 @@ record EdgeMachine(InetAddress host, InetAddress listen, int ingressPort, Option
      */
     void check(boolean nodeHasIngress) throws IOException {
         require("nft", "nftables");
+        if (!Programs.succeeds("nft", "--check", NAT_TRIAL)) {
+            throw new CliException("nftables cannot translate addresses here, as in a container without CAP_NET_ADMIN."
+                    + " Nothing was changed");
+        }
         List<String> taken = Stream.of(StandardPorts.HTTP, StandardPorts.HTTPS, ingressPort)
                 .filter(port -> port != ingressPort || !nodeHasIngress)
                 .filter(port -> PortPlan.taken(listen.getHostAddress(), Map.of("", port)).isPresent()).map(String::valueOf).toList();
@@ -94,10 +99,10 @@ record EdgeMachine(InetAddress host, InetAddress listen, int ingressPort, Option
         }
     }
 
-    /** For an address that no node of the cloud can hold yet. A wrong digit would cut another machine off. */
-    void checkThatAddressIsFree() throws IOException {
+    /** Refuses an address at which a stranger answers. A wrong digit would cut that machine off. */
+    void checkThatAddressIsFree(Predicate<String> isHeldByTheCloud) throws IOException {
         if (virtualIp.isPresent() && !EdgeService.isInstalledFor(virtualIp.get())
-                && virtualIp.get().isReachable(PING_TIMEOUT_MILLIS)) {
+                && virtualIp.get().isReachable(PING_TIMEOUT_MILLIS) && !isHeldByTheCloud.test(virtualIp.get().getHostAddress())) {
             throw new CliException("a machine answers at " + virtualIp.get().getHostAddress()
                     + "; the virtual address must be one that no machine has. Nothing was changed");
         }
@@ -126,6 +131,9 @@ record EdgeMachine(InetAddress host, InetAddress listen, int ingressPort, Option
 
     /** For people. */
     String firewallAdvice() {
+        if (listen.isLoopbackAddress()) {
+            return "The node listens only at " + listen.getHostAddress() + ", so no other machine reaches these ports.";
+        }
         return "A firewall on this machine sees the ports 80 and 443 as " + ingressPort + ", and must admit that"
                 + (virtualIp.isPresent() ? ", and VRRP between the machines." : ".");
     }

@@ -1,6 +1,7 @@
 package io.lazuli.cli.install;
 
 import com.typesafe.config.Config;
+import io.lazuli.api.monitor.DiagnosisApi;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
@@ -31,6 +32,22 @@ record EdgeSetup(EdgeMachine machine, Path nodeData) {
 
     static boolean isEdge(Config config) {
         return config.getStringList("lazuli.node.roles").contains(MemberFacts.EDGE);
+    }
+
+    /** Asks each node, because the one that answers the status may not know of the address yet. */
+    static boolean isHeld(String address, AdminClient admin) {
+        return admin.call(StatusApi.STATUS).nodes().stream()
+                .filter(node -> node.state().equals("up") && node.roles().contains(MemberFacts.EDGE))
+                .anyMatch(node -> address.equals(heldBy(node.id(), admin)));
+    }
+
+    private static String heldBy(String node, AdminClient admin) {
+        try {
+            return admin.call(DiagnosisApi.ASK, new DiagnosisApi.Question(node, StatusApi.VirtualIp.TOPIC, "", 0L)).path("held")
+                    .asText();
+        } catch (AdminException withoutAddress) {
+            return "";
+        }
     }
 
     /** Returns what the operator must know, in whole lines. */

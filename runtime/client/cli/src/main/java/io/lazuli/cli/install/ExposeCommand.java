@@ -72,7 +72,7 @@ public final class ExposeCommand extends RolloutCall {
         }
         // Each node fetches the newest settings before it answers.
         SettingsSurvey survey = SettingsSurvey.ask(admin, kept);
-        Map<String, Object> changes = checkedChanges(request, installed.config());
+        Map<String, Object> changes = checkedChanges(request, installed, admin);
         if (!changes.isEmpty()) {
             survey = SettingsSurvey.ask(admin, admin.call(SettingsApi.CHANGE,
                     new SettingsApi.ChangeSettings(new SettingsApi.SettingsChange(asTexts(changes), List.of()))));
@@ -96,17 +96,16 @@ public final class ExposeCommand extends RolloutCall {
         tell(config, setup.machine().virtualIp(), advice, survey.restart().stream().filter(other -> !other.equals(node)).toList());
     }
 
-    private static Map<String, Object> checkedChanges(EdgeRequest request, Config present) throws IOException {
+    private static Map<String, Object> checkedChanges(EdgeRequest request, InstalledNode installed, AdminClient admin)
+            throws IOException {
+        Config present = installed.config();
         if (EdgeRequest.textOf(present, "lazuli.cloud.domain").isEmpty()) {
             throw new CliException("the cloud has no domain; set one with 'lazuli cloud set cloud.domain=DOMAIN'");
         }
-        Optional<StandardPorts> before = StandardPorts.of(present);
-        Optional<InetAddress> address = before.flatMap(StandardPorts::virtualIp);
-        EdgeMachine machine = EdgeMachine.of(present, request.virtualIp().or(() -> address));
-        machine.check(before.isPresent());
-        if (!machine.virtualIp().equals(address)) {
-            machine.checkThatAddressIsFree();
-        }
+        EdgeMachine machine =
+                EdgeMachine.of(present, request.virtualIp().or(() -> StandardPorts.of(present).flatMap(StandardPorts::virtualIp)));
+        machine.check(StandardPorts.of(installed.startedConfig()).isPresent());
+        machine.checkThatAddressIsFree(address -> EdgeSetup.isHeld(address, admin));
         return request.changes(present);
     }
 

@@ -82,7 +82,7 @@ public final class InitCommand extends NewNodeCommand {
         if (edge.isPresent()) {
             EdgeMachine machine = EdgeMachine.of(node, edge.get().virtualIp());
             machine.check(false);
-            machine.checkThatAddressIsFree();
+            machine.checkThatAddressIsFree(address -> false);
         }
         NewCloud.Secrets secrets = new NewCloud(domain, node, edge).secrets(Instant.now(), new SecureRandom());
         setup.saveKeys(secrets.authorities());

@@ -54,6 +54,7 @@ abstract class InstallCommand extends CloudCommand {
             return "";
         }
         setup.get().machine().check(true);
+        setup.get().machine().checkThatAddressIsFree(address -> EdgeSetup.isHeld(address, admin));
         progress("installing the service lazuli-edge");
         String advice = setup.get().install();
         setup.get().awaitReady(admin);

@@ -134,6 +134,11 @@ public record InstalledNode(Path directory, Map<String, String> shell) {
         return read((own, files) -> resolved(own, files.next()));
     }
 
+    /** The same with the cloud's settings of the node's last start. */
+    public Config startedConfig() {
+        return read((own, files) -> resolved(own, files.started().orElse(SettingsFile.EMPTY)));
+    }
+
     /** The file of the cloud's roots. */
     public Optional<Path> ca() {
         return read((own, files) -> TlsSettings.authoritiesOf(resolved(own, SettingsFile.EMPTY)));

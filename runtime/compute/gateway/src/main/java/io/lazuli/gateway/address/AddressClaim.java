@@ -11,8 +11,6 @@ import java.util.stream.Collectors;
 /** Decides how much one node wants the virtual address. It has no clock. Thread-safe. */
 final class AddressClaim {
 
-    /** The cluster excuses silent members for up to 20 s under load. A read of the store needs the majority at any load. */
-    static final long MAJORITY_LEASE_NANOS = TimeUnit.SECONDS.toNanos(8);
     /** The other machines need so long to send VRRP to a new peer. Until then it would take itself for the only one. */
     static final long INTRODUCTION_NANOS = TimeUnit.SECONDS.toNanos(5);
     /** A holder that yields ends its clients' connections for so long. If it keeps the address, nobody has taken it. */
@@ -26,7 +24,6 @@ final class AddressClaim {
 
     private final String node;
     private SortedMap<String, String> peers = new TreeMap<>();
-    private long readAtNanos;
     private long listedAtNanos;
     private Observation last = new Observation(false, Fitness.STOPPING, false);
     private boolean hasWorsened;
@@ -46,11 +43,6 @@ final class AddressClaim {
             listedAtNanos = added && stored.size() > 1 ? nowNanos : nowNanos - INTRODUCTION_NANOS;
         }
         peers = stored;
-        readAtNanos = nowNanos;
-    }
-
-    synchronized boolean reachesStore(long nowNanos) {
-        return !peers.isEmpty() && nowNanos - readAtNanos < MAJORITY_LEASE_NANOS;
     }
 
     synchronized void observe(Observation now, long nowNanos) {

@@ -1,13 +1,12 @@
 package io.lazuli.gateway.address;
 
-import com.typesafe.config.Config;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.gateway.Gateway;
 import io.lazuli.gateway.address.AddressPriority.Fitness;
 import io.lazuli.gateway.feed.EdgeState;
-import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.files.UncheckedIo;
 import io.lazuli.kernel.ports.StandardPorts;
 import io.lazuli.net.tls.TlsSettings;
 import io.lazuli.service.ClusterMembers;
@@ -18,14 +17,11 @@ import io.lazuli.service.StopStage;
 import io.lazuli.service.periodic.Periodic;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Optional;
@@ -34,7 +30,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,47 +73,38 @@ public final class VirtualAddress {
         this.claim = new AddressClaim(name);
     }
 
-    /** Registers the work with the node. */
-    public static void start(ServiceContext node, InetAddress address, Gateway gateway, EdgeState edge) {
-        VirtualAddress own = new VirtualAddress(node, address, gateway, edge);
-        edge.requireForMajority(() -> own.claim.reachesStore(node.machineClock().nanos()));
+    /** Registers the work with the node. Without an address, the node only proves its majority for load balancers. */
+    public static void start(ServiceContext node, Optional<InetAddress> address, Gateway gateway, EdgeState edge) {
+        StoreLease lease = new StoreLease(node.machineClock());
+        edge.requireForMajority(lease::isHeld);
+        if (address.isEmpty()) {
+            AddressPeers peers = new AddressPeers(node.documents());
+            node.repeat(new Periodic.OnEveryNode("store-lease", PEERS_INTERVAL, () -> lease.renewBy(peers::read)));
+            return;
+        }
+        VirtualAddress own = new VirtualAddress(node, address.get(), gateway, edge);
+        String text = address.get().getHostAddress();
+        BooleanSupplier renew = () -> lease.renewBy(own::readPeers);
         node.repeat(new Periodic.OnEveryNode("virtual-ip", CLAIM_INTERVAL, own::writeClaim));
-        node.repeat(new Periodic.OnEveryNode("virtual-ip-peers", PEERS_INTERVAL, own::readPeers));
-        hookOf(node.config()).ifPresent(program -> node.repeat(new Periodic.OnEveryNode("virtual-ip-hook", CLAIM_INTERVAL,
-                new AddressHook(program, address.getHostAddress(), own.name, own.claim::holds, own::readPeers, node.warnings(),
+        node.repeat(new Periodic.OnEveryNode("virtual-ip-peers", PEERS_INTERVAL, renew::getAsBoolean));
+        TlsSettings.path(node.config(), HOOK_KEY).ifPresent(program -> node.repeat(new Periodic.OnEveryNode("virtual-ip-hook",
+                CLAIM_INTERVAL, new AddressHook(program, text, own.name, own.claim::holds, renew, node.warnings(),
                         node.machineClock()))));
         node.provide(Hooks.NodeTakenOut.class, left -> own.peers.remove(left).thenApply(stored -> null));
-        node.provide(Hooks.DiagnosisTopic.class,
-                new Hooks.DiagnosisTopic(StatusApi.VirtualIp.TOPIC, () -> new StatusApi.VirtualIp.Share(own.claim.holds())));
+        node.provide(Hooks.DiagnosisTopic.class, new Hooks.DiagnosisTopic(
+                StatusApi.VirtualIp.TOPIC, () -> new StatusApi.VirtualIp.Share(own.claim.holds() ? text : "")));
         node.onStop(StopStage.YIELD, own::yieldAddress);
         node.metrics("virtual-ip",
                 samples -> samples.flag("lazuli.gateway.virtual.ip", "1 while this node holds the address", own.claim.holds()));
     }
 
-    private static Optional<Path> hookOf(Config config) {
-        return TlsSettings.path(config, HOOK_KEY);
-    }
-
-    /** Returns whether the store has answered. */
-    private boolean readPeers() {
-        if (!node.formatLevel().hasReached(FormatLevel.STANDARD_PORTS)) {
-            return false;
-        }
-        try {
-            SortedMap<String, String> stored = peers.read();
-            String own = ownAddress();
+    private void readPeers() {
+        SortedMap<String, String> stored = peers.read();
+        if (node.formatLevel().hasReached(FormatLevel.STANDARD_PORTS)) {
+            String own = UncheckedIo.get(() -> StandardPorts.ipv4Of(node.place().host())).getHostAddress();
             boolean added = !own.equals(stored.get(name));
             claim.peersRead(added ? peers.add(name, own) : stored, added, node.machineClock().nanos());
-            return true;
-        } catch (UnknownHostException | RuntimeException e) {
-            LOG.debug("the peers of the virtual address cannot be read: {}", Failures.cause(e).toString());
-            return false;
         }
-    }
-
-    private String ownAddress() throws UnknownHostException {
-        return Stream.of(InetAddress.getAllByName(node.place().host())).filter(Inet4Address.class::isInstance).findFirst()
-                .orElseThrow(() -> new UnknownHostException(node.place().host() + " has no IPv4 address")).getHostAddress();
     }
 
     private void writeClaim() {

@@ -81,7 +81,7 @@ public final class NodeGateway implements Service {
         node.provide(Hooks.KnownDrains.class, state::isDrained);
         Optional<StandardPorts> standard = StandardPorts.of(node.config());
         standard.ifPresent(ports -> openIngress(node, gateway, ports));
-        standard.flatMap(StandardPorts::virtualIp).ifPresent(address -> VirtualAddress.start(node, address, gateway, state));
+        standard.ifPresent(ports -> VirtualAddress.start(node, ports.virtualIp(), gateway, state));
         boolean hasPublicCertificates = standard.isPresent() && !node.config().getString(ACME_DIRECTORY).isBlank();
         GatewayView view = new View(node.system(),
                 new RoleUrls(running.place(), hasPublicCertificates ? TlsMode.REQUIRED : security.mode(), standard), state);

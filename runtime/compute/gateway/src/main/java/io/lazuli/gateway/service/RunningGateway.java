@@ -58,7 +58,7 @@ record RunningGateway(Gateway gateway, GatewayLocation place, EdgeState state, C
                 Steps.await(Gateway.start(settings, place, node.clock(), state::obstacle), START_TIMEOUT_MILLIS, "the gateway");
         try {
             connectServices(node, gateway);
-            gateway.judgeMajorityBy(state::hasMajority);
+            gateway.answerMajorityProbeBy(state::hasMajority);
             CatalogCounters catalogs = new CatalogCounters(node.system());
             Optional<Runnable> binder = !own.hasRole(MemberFacts.EDGE) ? Optional.empty() : Optional.of(
                     new PublicPortBinder(gateway.publicPorts(), new PortSurroundings(node), node.warnings()).on(node.blocking()));

@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.gateway.address.AddressClaim.Observation;
 import io.lazuli.gateway.address.AddressPriority.Fitness;
+import io.lazuli.kernel.ManualClock;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class AddressClaimTest {
@@ -65,11 +67,19 @@ class AddressClaimTest {
 
     @Test
     void theMajorityEndsWhenTheStoreStopsAnswering() {
-        assertFalse(claim.reachesStore(0));
-        claim.peersRead(PEERS, false, 0);
+        ManualClock clock = new ManualClock(0);
+        StoreLease lease = new StoreLease(clock);
+        assertFalse(lease.isHeld());
+        assertTrue(lease.renewBy(() -> { }));
 
-        assertTrue(claim.reachesStore(AddressClaim.MAJORITY_LEASE_NANOS - 1));
-        assertFalse(claim.reachesStore(AddressClaim.MAJORITY_LEASE_NANOS));
+        clock.advanceMillis(TimeUnit.NANOSECONDS.toMillis(StoreLease.DURATION_NANOS) - 1);
+        assertFalse(lease.renewBy(() -> {
+            throw new IllegalStateException("no leader");
+        }));
+
+        assertTrue(lease.isHeld());
+        clock.advanceMillis(1);
+        assertFalse(lease.isHeld());
     }
 
     @Test

@@ -46,7 +46,7 @@ class RoleUrlsTest {
                 new StandardPorts("example.org", false, Optional.empty(), Map.of("login.example.org", PortTable.IDENTITY));
         WebRoleInfo role = new WebRoleInfo("shop", "web", List.of(Route.parse("login.example.org")), "");
 
-        assertEquals(List.of("https://login.example.org:10088/", "https://shop.example.org/"),
+        assertEquals(List.of("https://shop.example.org/", "https://login.example.org:10088/"),
                 new RoleUrls(place, TlsMode.REQUIRED, Optional.of(ports)).of(role));
     }
 

@@ -28,7 +28,8 @@ public record VirtualIpSurvey(String address, DiagnosisOperations informants) {
         List<String> edges = nodes.stream().filter(node -> node.state().equals("up") && node.roles().contains(MemberFacts.EDGE))
                 .map(StatusApi.Node::id).toList();
         return NodeAnswers.ask(informants, edges, VirtualIp.TOPIC, VirtualIp.Share.class).thenApply(shares ->
-                new VirtualIp(address, shares.keySet().stream().filter(node -> shares.get(node).holds()).toList()));
+                new VirtualIp(address, shares.keySet().stream().filter(node -> shares.get(node).held().equals(address))
+                        .toList()));
     }
 
     /** Lets the store's leader warn while the address has no holder, or several. */
