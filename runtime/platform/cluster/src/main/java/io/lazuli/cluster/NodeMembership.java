@@ -50,6 +50,8 @@ public final class NodeMembership implements Service {
         } else {
             node.require(ReadyNotice.class).whenMember();
         }
+        StartedFile.writeIfWaiting(node.system(), () -> replicas.flatMap(own -> own.voters().warning()).isPresent(),
+                () -> !arrival.others().isEmpty());
 
         // A node that knows others refuses nobody, because the store may need the one that comes back.
         if (arrival.directory().members().stream().allMatch(arrival.own()::equals)) {

@@ -75,6 +75,9 @@ public final class ReadyNotice {
 
     private void say(String line) {
         LOG.info("{}", line);
-        system.dispatchers().lookup(DispatcherSelector.blocking()).execute(() -> System.err.println("lazuli node: " + line));
+        system.dispatchers().lookup(DispatcherSelector.blocking()).execute(() -> {
+            System.err.println("lazuli node: " + line);
+            StartedFile.write();
+        });
     }
 }
