@@ -127,6 +127,7 @@
               <copy todir="${lazuli.distribution}/feeder-lib" preservelastmodified="true"><fileset dir="${sample}/feeder-lib"/></copy>
               <copy todir="${lazuli.distribution}/conf" preservelastmodified="true"><fileset dir="${root}/conf"/></copy>
               <copy file="${root}/runtime/dist/debian/lazuli.service" todir="${lazuli.distribution}/conf"/>
+              <copy file="${root}/runtime/dist/debian/lazuli.apparmor" todir="${lazuli.distribution}/conf"/>
               <!-- The manual, and all that it links to. Pages of an earlier build may have moved since. -->
               <delete includeEmptyDirs="true"><fileset dir="${lazuli.distribution}" includes="runtime/**,storage/**,samples/**/*.md"/></delete>
               <copy todir="${lazuli.distribution}" preservelastmodified="true" includeEmptyDirs="false">

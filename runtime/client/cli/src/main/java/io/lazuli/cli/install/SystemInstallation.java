@@ -94,6 +94,10 @@ record SystemInstallation(Path distribution) {
         }
         provideJdk();
         Programs.run("ln", "-s", "-f", "-n", launcher(), LINK);
+        // The secure_path of sudo lacks /usr/local/bin on RHEL. Some systems have a read-only /usr.
+        if (!SetupDirectory.exists(PACKAGE_LAUNCHER) && Files.isWritable(PACKAGE_LAUNCHER.getParent())) {
+            Files.createSymbolicLink(PACKAGE_LAUNCHER, launcher());
+        }
         SetupDirectory.replace(UNIT_FILE, UNIT_HEAD + Files.readString(COPY.resolve("conf").resolve(UNIT))
                 .replace(PACKAGE_LAUNCHER.toString(), launcher().toString())
                 .replace("/usr/share/doc/lazuli/manual", COPY + "/runtime/docs"), "rw-r--r--");
@@ -103,6 +107,7 @@ record SystemInstallation(Path distribution) {
     void uninstall() throws IOException {
         moveCertificates(REPLACED_CERTIFICATES, PACKAGE_CERTIFICATES);
         if (hasOwnUnit()) {
+            AppArmorProfile.SYSTEM.remove();
             Programs.run("rm", "-rf", CACHE, UNIT_FILE.resolveSibling("multi-user.target.wants").resolve(UNIT), UNIT_FILE);
         }
     }
