@@ -1,6 +1,8 @@
 package io.lazuli.cli.install;
 
 import io.lazuli.api.fleet.JoinApi;
+import io.lazuli.api.image.SandboxTrial;
+import io.lazuli.cli.diagnosis.NodeTrial;
 import io.lazuli.cli.importing.PostgresProgram;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.PortPlan;
@@ -98,6 +100,23 @@ final class MachineCheck {
             warnings.add(node.host() + " is a loopback address, so no other machine can join");
         }
         return warnings;
+    }
+
+    /** What has failed in the running node. Pure. @param lacking the parts of which an earlier warning has told */
+    static List<String> warnings(NodeTrial trial, Set<String> lacking) {
+        if (!trial.silence().isEmpty()) {
+            return List.of("the node has not tried its sandboxes (" + trial.silence() + "); 'lazuli doctor' does that again");
+        }
+        return trial.failures().stream().filter(failure -> !lacking.contains(failure.part()))
+                .map(failure -> "this machine cannot " + failure.action() + ": " + failure.reason()).toList();
+    }
+
+    /** The parts of a {@link SandboxTrial} whose programs are not installed. */
+    static Set<String> lackingParts() throws IOException {
+        if (Programs.find("bwrap").isEmpty()) {
+            return Set.of(SandboxTrial.SANDBOX, SandboxTrial.NETWORK, SandboxTrial.LAYER);
+        }
+        return lackingForNetworks().isEmpty() ? Set.of() : Set.of(SandboxTrial.NETWORK);
     }
 
     private static List<String> lackingForNetworks() throws IOException {

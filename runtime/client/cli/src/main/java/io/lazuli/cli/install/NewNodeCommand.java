@@ -6,6 +6,7 @@ import io.lazuli.api.fleet.JoinApi;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.diagnosis.NodeTrial;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.config.TextEncoding;
@@ -24,6 +25,9 @@ import picocli.CommandLine.Mixin;
 
 /** What {@code init} and {@code join} share: they stage the node's files, put them in place, start the node and wait for it. */
 abstract class NewNodeCommand extends InstallCommand {
+
+    /** A slow machine starts its first network only after a request has timed out. */
+    private static final int MAX_TRIALS = 4;
 
     private NodeService service;
     private long deadlineNanos;
@@ -101,6 +105,7 @@ abstract class NewNodeCommand extends InstallCommand {
                 progress("installing the service");
                 new SystemInstallation(distribution()).install();
                 ImageIds.arrange().ifPresent(this::warn);
+                AppArmorProfile.SYSTEM.install(distribution()).ifPresent(this::warn);
             }
             setup.activate();
         }
@@ -109,7 +114,7 @@ abstract class NewNodeCommand extends InstallCommand {
         service.start();
         deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(given.timeoutSeconds());
         AdminClient admin = adminAt(state.node().adminUrl().map(List::of).orElse(state.endpoints()), layout);
-        return await(layout, () -> {
+        await(layout, () -> {
             if (admin.call(StatusApi.STATUS).nodes().stream()
                     .noneMatch(one -> one.id().equals(name) && one.state().equals("up"))) {
                 throw new CliException(name + " is no member of the cloud");
@@ -119,6 +124,25 @@ abstract class NewNodeCommand extends InstallCommand {
             });
             return admin;
         });
+        if (state.node().has(NodeSpec.COMPUTE)) {
+            trySandboxes(admin, name);
+        }
+        return admin;
+    }
+
+    /** The time that it takes does not count towards {@code --timeout}. */
+    private void trySandboxes(AdminClient admin, String name) throws IOException {
+        progress("trying a sandbox, a network and a layer");
+        long beginNanos = System.nanoTime();
+        Optional<NodeTrial> trial = NodeTrial.ask(admin, name);
+        for (int attempt = 1; attempt < MAX_TRIALS && trial.filter(told -> !told.silence().isEmpty()).isPresent(); attempt++) {
+            Processes.pauseLong();
+            trial = NodeTrial.ask(admin, name);
+        }
+        deadlineNanos += System.nanoTime() - beginNanos;
+        if (trial.isPresent()) {
+            MachineCheck.warnings(trial.get(), MachineCheck.lackingParts()).forEach(this::warn);
+        }
     }
 
     /** Repeats requests while the node that was started cannot answer them yet. */

@@ -15,6 +15,6 @@ public final class TeamCli implements CliService {
 
     @Override
     public List<ServiceCheck<?>> checks() {
-        return List.of(new AccessRules(), new NetworkRules(), new ImageNodeRules());
+        return List.of(new AccessRules(), new NetworkRules(), new ImageNodeRules(), new SandboxRules());
     }
 }

@@ -2,6 +2,7 @@ package io.lazuli.fabric.service;
 
 import com.typesafe.config.Config;
 import io.lazuli.api.certs.CertificateApi;
+import io.lazuli.api.image.SandboxTrial;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.host.HostSettings;
 import io.lazuli.host.ProjectResources;
@@ -115,6 +116,11 @@ public final class NodeRoles implements Service {
         if (relay.isPresent()) {
             node.provide(Hooks.DiagnosisTopic.class,
                     new Hooks.DiagnosisTopic(CertificateApi.EXPOSED_TOPIC, () -> exposed(node.system(), agent)));
+        }
+        // A trial leaves the node's network hub running, which a developer's machine is spared.
+        if (!place.development()) {
+            node.provide(Hooks.DiagnosisTopic.class,
+                    new Hooks.DiagnosisTopic(SandboxTrial.TOPIC, () -> SandboxTrials.run(node, agent)));
         }
         node.provide(LocalAgent.class, new LocalAgent(agent));
         stopWithNode(node, agent, killTimeout);

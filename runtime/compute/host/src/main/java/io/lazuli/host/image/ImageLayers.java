@@ -2,6 +2,7 @@ package io.lazuli.host.image;
 
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.ids.IdSpace;
+import io.lazuli.host.sandbox.AppArmor;
 import io.lazuli.kernel.Clock;
 import io.lazuli.packing.image.Blob;
 import io.lazuli.packing.image.ImageConfig;
@@ -46,7 +47,7 @@ public final class ImageLayers {
     }
 
     ImageLayers(Path data, ImageSource source, LayerDisk disk, Supplier<IdSpace> ids) {
-        this.files = new LayerFiles(data.toAbsolutePath().resolve("host/layers"));
+        this.files = LayerFiles.below(data);
         this.source = source;
         this.disk = disk;
         this.ids = ids;
@@ -118,7 +119,7 @@ public final class ImageLayers {
                         .get(MAX_WAIT_MINUTES, TimeUnit.MINUTES);
             }
         } catch (ExecutionException e) {
-            String reason = Optional.ofNullable(e.getCause().getMessage()).orElse(e.getCause().toString());
+            String reason = AppArmor.explain(Optional.ofNullable(e.getCause().getMessage()).orElse(e.getCause().toString()));
             throw new IOException("the layer " + layer.digest() + " cannot be unpacked: " + reason.replaceAll("\\p{C}", "?"), e);
         } catch (TimeoutException e) {
             throw new IOException("the node is busy with the layers of images", e);

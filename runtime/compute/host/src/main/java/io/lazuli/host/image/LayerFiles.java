@@ -55,6 +55,11 @@ final class LayerFiles {
         this.scratch = new WorkDirectories(scratchRoot);
     }
 
+    /** @param data the node's data directory */
+    static LayerFiles below(Path data) {
+        return new LayerFiles(data.toAbsolutePath().resolve("host/layers"));
+    }
+
     Path manifestPath(String digest) {
         return root.resolve(hashOf(digest) + ".image");
     }
@@ -113,6 +118,17 @@ final class LayerFiles {
             SystemTool.run(List.of(SystemTool.require("sync", "coreutils"), "-f", tree.toString()), LayerBudget.TIMEOUT);
             Files.move(tree, layerPath(layer, ids), StandardCopyOption.ATOMIC_MOVE);
             DurableFiles.sync(root);
+        } finally {
+            scratch.release(work);
+        }
+    }
+
+    /** Unpacks this archive, and removes it again. */
+    void tryLayer(byte[] archive, IdSpace ids, LayerBudget budget) throws IOException {
+        Path work = scratch.reserve(SCRATCH);
+        try {
+            Path blob = Files.write(create(work).resolve("blob"), archive);
+            LayerUnpacker.unpack(blob, Files.createDirectory(work.resolve("tree")), ids, budget);
         } finally {
             scratch.release(work);
         }

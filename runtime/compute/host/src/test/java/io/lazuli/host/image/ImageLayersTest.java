@@ -75,6 +75,15 @@ class ImageLayersTest extends LayerFixture {
     }
 
     @Test
+    void aTrialTellsWhetherLayersUnpackAndLeavesNoFile() throws IOException {
+        assertEquals("", LayerTrial.run(data, ids));
+        assertEquals("", shell("find host -type f"));
+        Files.delete(data.resolve("host/layers/tmp"));
+        Files.createFile(data.resolve("host/layers/tmp"));
+        assertTrue(LayerTrial.run(data, ids).contains("host/layers/tmp"));
+    }
+
+    @Test
     void damagedBytesAreNeverUsed() throws IOException {
         ImageLayers node = startNode();
         String digest = image(base);
