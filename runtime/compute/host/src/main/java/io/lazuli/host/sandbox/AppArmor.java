@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -23,7 +22,8 @@ public record AppArmor(boolean restrictsNamespaces, List<String> labels) {
     private static final Logger LOG = LoggerFactory.getLogger(AppArmor.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Pattern REFUSAL = Pattern.compile("(?i)not permitted|permission");
-    private static final String OWN_LABEL = "lazuli (enforce)";
+    private static final String ENFORCED = " (enforce)";
+    private static final String OWN_LABEL = "lazuli" + ENFORCED;
     private static final String LABEL_FILE = "/proc/self/attr/current";
     private static final String REMEDY = "; give the node its profile, as the page \"Sandbox\" of the manual tells";
 
@@ -37,10 +37,13 @@ public record AppArmor(boolean restrictsNamespaces, List<String> labels) {
         if (!isRefusal(reason) || labels.contains(OWN_LABEL)) {
             return reason;
         }
-        return labels.stream().filter(label -> label.endsWith(" (enforce)")).findFirst()
-                .map(label -> "AppArmor confines the node's programs to the profile " + label.replace(" (enforce)", ""))
-                .or(() -> Optional.of("AppArmor restricts user namespaces").filter(any -> restrictsNamespaces))
-                .map(cause -> cause + " (" + reason + ")" + REMEDY).orElse(reason);
+        List<String> profiles = labels.stream().filter(label -> label.endsWith(ENFORCED))
+                .map(label -> label.replace(ENFORCED, "")).distinct().toList();
+        if (profiles.isEmpty() && !restrictsNamespaces) {
+            return reason;
+        }
+        return (profiles.isEmpty() ? "AppArmor restricts user namespaces"
+                : "AppArmor confines the node's programs to " + String.join(" and ", profiles)) + " (" + reason + ")" + REMEDY;
     }
 
     private static boolean isRefusal(String reason) {

@@ -14,7 +14,7 @@ class AppArmorTest {
     @Test
     void aRefusalNamesTheProfileOrTheRestriction() {
         assertTrue(CONFINING.blame(REFUSED)
-                .startsWith("AppArmor confines the node's programs to the profile bwrap//&unpriv_bwrap (" + REFUSED + "); "));
+                .startsWith("AppArmor confines the node's programs to bwrap//&unpriv_bwrap (" + REFUSED + "); "));
         assertTrue(new AppArmor(true, List.of("unconfined", "", "")).blame("bwrap: setting up uid map: Permission denied")
                 .startsWith("AppArmor restricts user namespaces"));
     }
