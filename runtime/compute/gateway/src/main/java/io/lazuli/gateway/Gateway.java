@@ -22,6 +22,7 @@ import io.lazuli.spec.web.EntityShortcut;
 import io.lazuli.spec.web.GatewayDemand;
 import io.lazuli.spec.web.WebInstance;
 import io.lazuli.spec.web.WebRoleInfo;
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.util.concurrent.EventExecutor;
@@ -123,17 +124,20 @@ public final class Gateway implements AutoCloseable {
     public CompletionStage<Void> listenForStandardPorts(Ingress.Settings settings) {
         if (ingressListener.isEmpty()) {
             shared.standardPorts = settings.ports();
-            Ingress ingress = new Ingress(settings, shared.settings.security(), vertx.transport().channelFactory(false), channel -> {
-                if (listening && !shared.stopping) {
-                    loops.get(channel.eventLoop()).accept(channel, acceptor);
-                } else {
-                    StreamEnd.reset(channel);
-                }
-            });
-            ingressListener = Optional.of(
-                    new ChannelListener(vertx, "the ingress", shared.location.bindHost(), settings.port(), false, ingress::accept));
+            Ingress ingress =
+                    new Ingress(settings, shared.settings.security(), vertx.transport().channelFactory(false), this::takeVisitor);
+            ingressListener = Optional.of(new ChannelListener(
+                    vertx, "the ingress", shared.location.bindHost(), settings.port(), false, ingress::accept));
         }
         return ingressListener.get().bind();
+    }
+
+    private void takeVisitor(Channel channel) {
+        if (listening && !shared.stopping) {
+            loops.get(channel.eventLoop()).accept(channel, acceptor);
+        } else {
+            StreamEnd.reset(channel);
+        }
     }
 
     /** While it is set, the connections of the standard ports end as soon as their requests allow. */

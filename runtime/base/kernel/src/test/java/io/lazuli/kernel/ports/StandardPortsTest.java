@@ -48,8 +48,8 @@ class StandardPortsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"127.0.0.1", "0.0.0.0", "224.0.0.18", "255.255.255.255", "169.254.1.1", "192.0.2.010", "192.0.2.10/24",
-        "2001:db8::1", "::ffff:192.0.2.10", "example.org", "192.0.2", "192.0.2.256"})
+    @ValueSource(strings = {"127.0.0.1", "0.0.0.0", "224.0.0.18", "255.255.255.255", "169.254.1.1", "192.0.2.010",
+        "192.0.2.10/24", "2001:db8::1", "::ffff:192.0.2.10", "example.org", "192.0.2", "192.0.2.256"})
     void whatNoMachineCanHoldIsNoVirtualAddress(String text) {
         assertEquals(Optional.empty(), StandardPorts.virtualIp(text));
     }

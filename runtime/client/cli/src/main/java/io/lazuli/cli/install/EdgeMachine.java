@@ -79,7 +79,8 @@ record EdgeMachine(InetAddress host, InetAddress listen, int ingressPort, Option
         }
         List<String> taken = Stream.of(StandardPorts.HTTP, StandardPorts.HTTPS, ingressPort)
                 .filter(port -> port != ingressPort || !nodeHasIngress)
-                .filter(port -> PortPlan.taken(listen.getHostAddress(), Map.of("", port)).isPresent()).map(String::valueOf).toList();
+                .filter(port -> PortPlan.taken(listen.getHostAddress(), Map.of("", port)).isPresent())
+                .map(String::valueOf).toList();
         if (!taken.isEmpty()) {
             throw new CliException("another program listens at port " + String.join(", ", taken) + " of "
                     + listen.getHostAddress() + ", and would lose its clients; stop it. Nothing was changed");
@@ -110,7 +111,8 @@ record EdgeMachine(InetAddress host, InetAddress listen, int ingressPort, Option
 
     private static void require(String program, String inPackage) {
         if (Programs.find(program).isEmpty()) {
-            throw new CliException("this machine lacks " + program + "; install the package " + inPackage + ". Nothing was changed");
+            throw new CliException(
+                    "this machine lacks " + program + "; install the package " + inPackage + ". Nothing was changed");
         }
     }
 

@@ -74,7 +74,8 @@ record EdgeSetup(EdgeMachine machine, Path nodeData) {
             return machine.virtualIp().flatMap(any -> Optional.ofNullable(admin.call(StatusApi.STATUS).virtualIp()))
                     .flatMap(StatusApi.VirtualIp::problem);
         } catch (IOException e) {
-            return Optional.of("port 443 of this machine does not lead to its node (" + e.getMessage() + "); see 'lazuli status'");
+            return Optional.of(
+                    "port 443 of this machine does not lead to its node (" + e.getMessage() + "); see 'lazuli status'");
         } catch (AdminException | CliException e) {
             return Optional.of("the cloud does not tell who holds the virtual address: " + e.getMessage());
         }

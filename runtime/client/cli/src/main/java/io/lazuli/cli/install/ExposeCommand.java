@@ -93,7 +93,8 @@ public final class ExposeCommand extends RolloutCall {
         if (!noWait) {
             setup.awaitReady(admin);
         }
-        tell(config, setup.machine().virtualIp(), advice, survey.restart().stream().filter(other -> !other.equals(node)).toList());
+        tell(config, setup.machine().virtualIp(), advice,
+                survey.restart().stream().filter(other -> !other.equals(node)).toList());
     }
 
     private static Map<String, Object> checkedChanges(EdgeRequest request, InstalledNode installed, AdminClient admin)
@@ -102,8 +103,8 @@ public final class ExposeCommand extends RolloutCall {
         if (EdgeRequest.textOf(present, "lazuli.cloud.domain").isEmpty()) {
             throw new CliException("the cloud has no domain; set one with 'lazuli cloud set cloud.domain=DOMAIN'");
         }
-        EdgeMachine machine =
-                EdgeMachine.of(present, request.virtualIp().or(() -> StandardPorts.of(present).flatMap(StandardPorts::virtualIp)));
+        EdgeMachine machine = EdgeMachine.of(present,
+                request.virtualIp().or(() -> StandardPorts.of(present).flatMap(StandardPorts::virtualIp)));
         machine.check(StandardPorts.of(installed.startedConfig()).isPresent());
         machine.checkThatAddressIsFree(address -> EdgeSetup.isHeld(address, admin));
         return request.changes(present);

@@ -46,7 +46,8 @@ class EdgeRequestTest {
         assertEquals(Optional.empty(), StandardPorts.of(released));
         assertEquals(Map.of(StandardPorts.ENABLED, "true", StandardPorts.PUBLIC_CONSOLE, "true",
                 "lazuli.webdav.url", "https://webdav.example.org",
-                EdgeRequest.CONSOLE_ORIGINS, List.of("https://console.example.org", "https://console.example.org:10180")), changes);
+                EdgeRequest.CONSOLE_ORIGINS, List.of("https://console.example.org", "https://console.example.org:10180")),
+                changes);
         assertEquals(Map.of(), request.changes(ConfigFactory.parseMap(changes).withFallback(released)));
     }
 
@@ -71,7 +72,8 @@ class EdgeRequestTest {
         EdgeMachine machine = EdgeMachine.of(NODE, StandardPorts.virtualIp("192.0.2.10"));
 
         assertEquals(10_189, machine.ingressPort());
-        assertEquals(List.of(10_100, 10_101, 10_102, 10_103, 10_132, 10_133, 10_180, 10_188, 10_190, 10_191), machine.clientPorts());
+        assertEquals(List.of(10_100, 10_101, 10_102, 10_103, 10_132, 10_133, 10_180, 10_188, 10_190, 10_191),
+                machine.clientPorts());
         assertEquals(List.of(25_620, 26_100, 26_150, 26_151, 26_152), machine.nodePorts());
     }
 

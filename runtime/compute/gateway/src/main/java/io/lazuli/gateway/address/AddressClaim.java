@@ -74,7 +74,8 @@ final class AddressClaim {
      */
     synchronized String nextLine(long pid, Collection<Integer> publicPorts, long nowNanos) {
         sequence++;
-        List<String> others = peers.keySet().stream().filter(name -> !name.equals(node)).limit(MAX_PEERS).map(peers::get).toList();
+        List<String> others =
+                peers.keySet().stream().filter(name -> !name.equals(node)).limit(MAX_PEERS).map(peers::get).toList();
         return sequence + ";" + pid + ";" + priority(nowNanos) + ";" + (peers.isEmpty() ? "?" : String.join(",", others)) + ";"
                 + publicPorts.stream().sorted().limit(MAX_PORTS).map(String::valueOf).collect(Collectors.joining(","))
                 + ";" + sequence + "\n";

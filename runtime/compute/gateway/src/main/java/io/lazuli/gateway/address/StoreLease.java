@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells whether the store has answered this node lately, which it does only with a majority. The cluster alone would not do: under
- * load it excuses silent members for up to 20 s. Thread-safe.
+ * Tells whether the store has answered this node lately, which it does only with a majority. The cluster alone would not do:
+ * under load it excuses silent members for up to 20 s. Thread-safe.
  */
 final class StoreLease {
 

@@ -113,8 +113,8 @@ public final class VirtualAddress {
         if (holds != claim.holds()) {
             LOG.info("this node {} the virtual address {}", holds ? "holds" : "no longer holds", address.getHostAddress());
         }
-        claim.observe(new AddressClaim.Observation(
-                edge.isListening(), Fitness.of(edge.isStopping(), edge.obstacle().isEmpty(), edge.hasMajority()), holds), nowNanos);
+        Fitness fitness = Fitness.of(edge.isStopping(), edge.obstacle().isEmpty(), edge.hasMajority());
+        claim.observe(new AddressClaim.Observation(edge.isListening(), fitness, holds), nowNanos);
         gateway.setYielding(claim.yields(nowNanos));
         if (awaitsRelease && !holds) {
             released.complete(null);

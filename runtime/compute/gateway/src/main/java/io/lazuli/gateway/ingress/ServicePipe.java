@@ -83,7 +83,8 @@ final class ServicePipe {
         }
 
         private void closeAfter(long seconds) {
-            ScheduledFuture<?> timeout = visitor.eventLoop().schedule(() -> TlsChannels.abort(visitor), seconds, TimeUnit.SECONDS);
+            ScheduledFuture<?> timeout =
+                    visitor.eventLoop().schedule(() -> TlsChannels.abort(visitor), seconds, TimeUnit.SECONDS);
             visitor.closeFuture().addListener(closed -> timeout.cancel(false));
         }
     }
