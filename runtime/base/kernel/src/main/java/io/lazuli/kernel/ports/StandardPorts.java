@@ -59,6 +59,7 @@ public record StandardPorts(
     public static Optional<StandardPorts> of(Config config) {
         SettingsReader keys = new SettingsReader(config);
         String address = textOf(config, VIRTUAL_IP).strip();
+        boolean publicConsole = keys.has(PUBLIC_CONSOLE) && keys.bool(PUBLIC_CONSOLE);
         if (!keys.has(ENABLED) || !keys.bool(ENABLED)) {
             if (!address.isEmpty()) {
                 throw keys.wrong(VIRTUAL_IP, "needs " + ENABLED + " = true");
@@ -68,7 +69,7 @@ public record StandardPorts(
         Optional<InetAddress> virtualIp = Optional.of(address).filter(text -> !text.isEmpty()).map(text -> virtualIp(text)
                 .orElseThrow(() -> keys.wrong(VIRTUAL_IP, "must be one IPv4 address of a network, not '" + text + "'")));
         return Optional.of(new StandardPorts(normalized(textOf(config, "lazuli.cloud.domain")),
-                keys.has(PUBLIC_CONSOLE) && keys.bool(PUBLIC_CONSOLE), virtualIp, servicesByHost(config)));
+                publicConsole, virtualIp, servicesByHost(config)));
     }
 
     /** Empty unless the text is an IPv4 address that a machine can hold on a network. */
