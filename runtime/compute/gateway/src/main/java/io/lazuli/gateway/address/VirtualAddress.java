@@ -30,7 +30,6 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,12 +83,11 @@ public final class VirtualAddress {
         }
         VirtualAddress own = new VirtualAddress(node, address.get(), gateway, edge);
         String text = address.get().getHostAddress();
-        BooleanSupplier renew = () -> lease.renewBy(own::readPeers);
         node.repeat(new Periodic.OnEveryNode("virtual-ip", CLAIM_INTERVAL, own::writeClaim));
-        node.repeat(new Periodic.OnEveryNode("virtual-ip-peers", PEERS_INTERVAL, renew::getAsBoolean));
+        node.repeat(new Periodic.OnEveryNode("virtual-ip-peers", PEERS_INTERVAL, () -> lease.renewBy(own::readPeers)));
         TlsSettings.path(node.config(), HOOK_KEY).ifPresent(program -> node.repeat(new Periodic.OnEveryNode("virtual-ip-hook",
-                CLAIM_INTERVAL, new AddressHook(program, text, own.name, own.claim::holds, renew, node.warnings(),
-                        node.machineClock()))));
+                CLAIM_INTERVAL, new AddressHook(program, text, own.name, own.claim::holds, () -> lease.renewBy(own::readPeers),
+                        node.warnings(), node.machineClock()))));
         node.provide(Hooks.NodeTakenOut.class, left -> own.peers.remove(left).thenApply(stored -> null));
         node.provide(Hooks.DiagnosisTopic.class, new Hooks.DiagnosisTopic(
                 StatusApi.VirtualIp.TOPIC, () -> new StatusApi.VirtualIp.Share(own.claim.holds() ? text : "")));
