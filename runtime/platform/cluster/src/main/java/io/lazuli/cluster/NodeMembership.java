@@ -46,6 +46,7 @@ public final class NodeMembership implements Service {
         Optional<Replicas> replicas = node.all(Replicas.class).stream().findAny();
         arrival.waiting().ifPresentOrElse(text -> sayThatItWaits(node, text), () -> warnIfAlone(node, arrival, replicas));
         if (node.place().hasRole(MemberFacts.EDGE)) {
+            node.all(Hooks.GatewayOpened.class).forEach(gateway -> node.require(ReadyNotice.class).awaitPorts(gateway.stage()));
             node.require(ReadyNotice.class).whenServing(node.require(ClusterView.class));
         } else {
             node.require(ReadyNotice.class).whenMember();

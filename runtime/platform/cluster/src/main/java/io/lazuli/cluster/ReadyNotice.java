@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -26,6 +27,7 @@ public final class ReadyNotice {
     private final String node;
     private final Supplier<Optional<String>> obstacle;
     private volatile String named = "";
+    private volatile CompletionStage<?> portsOpened = CompletableFuture.completedStage(null);
 
     public ReadyNotice(ActorSystem<?> system, Roster.NodeCard card, Supplier<Optional<String>> obstacle) {
         this.node = card.node().value();
@@ -38,6 +40,11 @@ public final class ReadyNotice {
     /** For a node that takes no requests of clients. */
     public void whenMember() {
         begin(() -> CompletableFuture.completedStage(true));
+    }
+
+    /** Lets the service manager wait for this too, before it takes a ready node for started. */
+    void awaitPorts(CompletionStage<?> opened) {
+        portsOpened = opened;
     }
 
     /** For an edge node. It asks until the node serves or ends. */
@@ -59,7 +66,7 @@ public final class ReadyNotice {
             Optional<String> found = obstacle.get();
             found.ifPresent(this::name);
             if (failure == null && serving && found.isEmpty()) {
-                say(text);
+                say(text, portsOpened);
             } else {
                 system.scheduler().scheduleOnce(POLL_INTERVAL, () -> poll(serves), system.executionContext());
             }
@@ -69,15 +76,14 @@ public final class ReadyNotice {
     private void name(String found) {
         if (!found.equals(named) && !found.equals(Hooks.TrafficCheck.STARTING)) {
             named = found;
-            say(node + " does not serve: " + found);
+            say(node + " does not serve: " + found, CompletableFuture.completedStage(null));
         }
     }
 
-    private void say(String line) {
+    private void say(String line, CompletionStage<?> startIsOver) {
         LOG.info("{}", line);
-        system.dispatchers().lookup(DispatcherSelector.blocking()).execute(() -> {
-            System.err.println("lazuli node: " + line);
-            StartedFile.write();
-        });
+        Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+        blocking.execute(() -> System.err.println("lazuli node: " + line));
+        startIsOver.thenRunAsync(StartedFile::write, blocking);
     }
 }

@@ -254,6 +254,9 @@ public final class Hooks {
         Optional<String> obstacle();
     }
 
+    /** Completes when this node's gateway listens, or has found its port taken. That may be after the node is ready. */
+    public record GatewayOpened(CompletionStage<?> stage) {}
+
     /** Names the hosts that this node's gateway routes now, in lower case. A wildcard begins with {@code *.}. */
     public interface RoutedHosts {
         Set<String> hosts();

@@ -16,6 +16,7 @@ public final class EdgeState {
     private final NodeId node;
     private final Supplier<Optional<String>> ofServices;
     private final CompletableFuture<Void> informed = new CompletableFuture<>();
+    private final CompletableFuture<Void> opened = new CompletableFuture<>();
     private volatile Set<NodeId> drainedNodes = Set.of();
     private volatile boolean hasInstances;
     private volatile boolean listening;
@@ -82,6 +83,11 @@ public final class EdgeState {
     /** Completes when the gateway knows the cloud's roles. */
     public CompletableFuture<Void> informed() {
         return informed;
+    }
+
+    /** Completes when the gateway has tried to listen for the first time. */
+    public CompletableFuture<Void> opened() {
+        return opened;
     }
 
     NodeId node() {

@@ -278,6 +278,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
 
     private void onBound(Optional<Throwable> failure) {
         boundOrBinding = failure.isEmpty();
+        state.opened().complete(null);
         failure.ifPresentOrElse(
                 cause -> warnings.raise(PORT_WARNING, Failures.cause(cause).getMessage() + "; the gateway keeps trying"),
                 () -> warnings.clear(PORT_WARNING));

@@ -37,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -86,6 +85,7 @@ public final class NodeGateway implements Service {
         GatewayView view = new View(node.system(),
                 new RoleUrls(running.place(), hasPublicCertificates ? TlsMode.REQUIRED : security.mode(), standard), state);
         node.provide(Hooks.Withdraw.class, state::withdraw);
+        node.provide(Hooks.GatewayOpened.class, new Hooks.GatewayOpened(state.opened()));
         node.provide(Hooks.RoutedHosts.class, gateway::hosts);
         node.provide(Hooks.TlsPortHosts.class, gateway::tlsPortHosts);
         node.require(CloudTls.class).certificates().useRoutes(gateway::hosts);
@@ -100,19 +100,21 @@ public final class NodeGateway implements Service {
         Map<Port, Integer> numbers = Stream.of(PortTable.BLOB, PortTable.QUEUE, PortTable.TABLE, PortTable.ADMIN,
                 PortTable.IDENTITY, PortTable.WEBDAV).collect(Collectors.toMap(port -> port, port -> port.number(config)));
         Ingress.Settings settings = new Ingress.Settings(ports, StandardPorts.ingressPort(config), numbers::get);
-        BooleanSupplier bind = () -> {
-            try {
-                Blocking.await(gateway.listenForStandardPorts(settings));
-                node.warnings().clear(INGRESS_WARNING);
-                return true;
-            } catch (RuntimeException e) {
-                node.warnings().raise(INGRESS_WARNING, node.place().id().value() + " does not serve the ports 80 and 443: "
-                        + Failures.cause(e).getMessage() + "; the node keeps trying");
-                return false;
-            }
-        };
-        if (!bind.getAsBoolean()) {
-            node.repeat(new Periodic.OnEveryNode(INGRESS_WARNING, BIND_RETRY_INTERVAL, bind::getAsBoolean));
+        if (!bindIngress(node, gateway, settings)) {
+            node.repeat(
+                    new Periodic.OnEveryNode(INGRESS_WARNING, BIND_RETRY_INTERVAL, () -> bindIngress(node, gateway, settings)));
+        }
+    }
+
+    private static boolean bindIngress(ServiceContext node, Gateway gateway, Ingress.Settings settings) {
+        try {
+            Blocking.await(gateway.listenForStandardPorts(settings));
+            node.warnings().clear(INGRESS_WARNING);
+            return true;
+        } catch (RuntimeException e) {
+            node.warnings().raise(INGRESS_WARNING, node.place().id().value() + " does not serve the ports 80 and 443: "
+                    + Failures.cause(e).getMessage() + "; the node keeps trying");
+            return false;
         }
     }
 
