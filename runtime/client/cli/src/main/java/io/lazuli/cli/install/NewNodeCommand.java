@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
 abstract class NewNodeCommand extends InstallCommand {
 
     /** A slow machine starts its first network only after a request has timed out. */
-    private static final int MAX_TRIALS = 4;
+    private static final int MAX_TRIALS = 10;
 
     private NodeService service;
     private long deadlineNanos;
