@@ -32,7 +32,7 @@ final class KeeperRunner {
 
     /** Of the requests in the mailbox and the callers that wait. */
     static final int MAX_PENDING_REQUESTS = 1_000;
-    /** They have a limit of their own, because each of a hundred gateways can send about 30 during a stall. */
+    /** Barriers have their own limit, because each of a hundred gateways can send about 30 during a stall. */
     static final int MAX_PENDING_BARRIERS = 4_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(KeeperRunner.class);
