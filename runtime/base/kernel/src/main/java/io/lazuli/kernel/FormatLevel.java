@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 37);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 38);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -150,6 +150,9 @@ public final class FormatLevel {
 
     /** From here on the cloud's settings may have standard ports and a virtual address. */
     public static final int STANDARD_PORTS = 37;
+
+    /** From here on images may end for good, serve several HTTP ports, mount a tmpfs, and have secrets inside texts. */
+    public static final int COMPOSE = 38;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 
