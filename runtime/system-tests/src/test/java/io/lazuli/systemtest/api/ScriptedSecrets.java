@@ -22,6 +22,7 @@ final class ScriptedSecrets {
                 "list", (Script.Reply) given -> new SecretApi.Secrets((String) given[0], List.of(db)),
                 "set", (Script.Reply) given ->
                         new SecretApi.Stored((String) given[0], (String) given[1], 3, true, true, rolls, null),
+                "create", List.of("db"),
                 "reveal", (Script.Reply) given -> new SecretApi.Revealed((String) given[1], 2, "hunter2"))), Runnable::run);
     }
 }

@@ -13,6 +13,7 @@ import io.lazuli.api.Reveals;
 import io.lazuli.api.Target;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** The secrets of the project that a request names. */
@@ -27,6 +28,10 @@ public final class SecretApi {
     public static final Endpoint<SetValue, Stored> SET = Endpoint.put(
             "/secrets/{name}", Permission.OPERATE, SetValue.class, Stored.class,
             "Stores a new version of a secret, and updates the deployments that use it").on(Target.CALLS_PROJECT);
+    public static final Endpoint<Create, Created> CREATE = Endpoint.post(
+            "/secrets", Permission.OPERATE, Create.class, Created.class,
+            "Stores, all at once, those of these secrets that the project lacks; the others keep their values")
+            .on(Target.CALLS_PROJECT);
     public static final Endpoint<OfSecret, Empty> REMOVE = Endpoint.delete(
             "/secrets/{name}", Permission.OWN, OfSecret.class, Empty.class, "Deletes all versions of a secret that is not in use")
             .on(Target.CALLS_PROJECT);
@@ -37,6 +42,11 @@ public final class SecretApi {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
 
     private SecretApi() {}
+
+    /** The names of the secrets that a template generates for a deployment begin so. A restore treats them as its parts. */
+    public static String prefixOfTemplate(String deployment) {
+        return deployment + ".template.";
+    }
 
     /**
      * Returns the name. The error does not repeat it, because it may be a value that was given by mistake.
@@ -83,6 +93,20 @@ public final class SecretApi {
             return "Value";
         }
     }
+
+    public record Create(@InBody Values body) {}
+
+    /** @param values by the names of their secrets */
+    public record Values(Map<String, String> values) {
+
+        @Override
+        public String toString() {
+            return "Values";
+        }
+    }
+
+    /** @param names of the secrets that are new, sorted */
+    public record Created(List<String> names) {}
 
     public record Revealed(String name, int version, String value) {
 

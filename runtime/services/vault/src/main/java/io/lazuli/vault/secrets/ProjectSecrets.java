@@ -12,6 +12,7 @@ import io.lazuli.spec.role.SecretRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -44,11 +45,7 @@ record ProjectSecrets(SecretWriter writer, SecretUsers users, Predicate<String> 
         Set<Integer> pinned = uses.stream().flatMap(use -> use.kept().stream()).filter(secret -> secret.name().equals(name))
                 .map(SecretRef::version).collect(Collectors.toSet());
         SecretWriter.Written written = writer.set(project, name, value, pinned, clock.epochMillis());
-        // The project may have been removed meanwhile. The next one of its name must inherit nothing.
-        if (!projectExists.test(project)) {
-            writer.forget(project);
-            throw Resource.project(project).notFound();
-        }
+        forgetIfRemoved(project);
         int version = written.version().number();
         List<SecretApi.Roll> rolls = new ArrayList<>();
         users.follow(usesOf(name, uses).stream().filter(use -> use.version() != version).map(SecretApi.Use::deployment)
@@ -61,6 +58,22 @@ record ProjectSecrets(SecretWriter writer, SecretUsers users, Predicate<String> 
                 .map(SecretUse::deployment).toList();
         return new SecretApi.Stored(project, name, version, written.changed(), written.version().sealed(), rolls,
                 needBuild.isEmpty() ? null : needBuild);
+    }
+
+    @Override
+    public List<String> create(String project, SortedMap<String, String> values) {
+        requireProject(project);
+        List<String> created = writer.create(project, values, clock.epochMillis());
+        forgetIfRemoved(project);
+        return created;
+    }
+
+    /** The project may have been removed during a write. The next one of its name must inherit nothing. */
+    private void forgetIfRemoved(String project) {
+        if (!projectExists.test(project)) {
+            writer.forget(project);
+            throw Resource.project(project).notFound();
+        }
     }
 
     @Override

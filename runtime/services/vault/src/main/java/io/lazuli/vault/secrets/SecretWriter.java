@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -44,6 +45,20 @@ record SecretWriter(SecretRows rows) {
             Version version = put(ops, project, name, before.lastNumber() + 1, nowMillis, value);
             put(ops, name, index, index.added(name, version, pinned));
             return new Written(version, true);
+        });
+    }
+
+    /** Returns the names of those that did not exist. */
+    List<String> create(String project, SortedMap<String, String> values, long nowMillis) {
+        return change(project, (index, ops) -> {
+            List<String> absent = values.keySet().stream().filter(name -> !index.entry(name).exists()).toList();
+            SecretIndex next = index;
+            for (String name : absent) {
+                Version version = put(ops, project, name, index.entry(name).lastNumber() + 1, nowMillis, values.get(name));
+                next = next.added(name, version, Set.of());
+            }
+            ops.add(new RowOp.Put(SecretRows.indexKey(), next.toBytes()));
+            return absent;
         });
     }
 
