@@ -4,6 +4,7 @@ import io.lazuli.api.image.ImageApi;
 import io.lazuli.image.store.ImageRoutes;
 import io.lazuli.image.store.ImageStore;
 import io.lazuli.image.store.ImageStore.Sender;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.packing.image.Blob;
 import io.lazuli.packing.image.Digests;
 import java.io.IOException;
@@ -19,7 +20,8 @@ final class ScriptedImages implements ImageStore {
             900, false, List.of(new ImageApi.Use("shop", "default", List.of(1, 2), true)));
 
     static ImageRoutes routes() {
-        return new ImageRoutes(new ScriptedImages(), view -> new ImageApi.Images(List.of(IMAGE), 900));
+        return new ImageRoutes(new ScriptedImages(), view -> new ImageApi.Images(List.of(IMAGE), 900),
+                FormatLevel.at(FormatLevel.COMPOSE));
     }
 
     @Override

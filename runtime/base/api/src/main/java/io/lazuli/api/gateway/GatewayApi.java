@@ -27,8 +27,19 @@ public final class GatewayApi {
     public static final Endpoint<ListRequests, Requests> REQUESTS = Endpoint.get(
             "/deployments/{name}/requests", Permission.READ, ListRequests.class, Requests.class,
             "Lists the latest web requests of a deployment").revealing(Reveals.DATA).on(Target.DEPLOYMENT);
+    public static final Endpoint<OfRole, Address> ADDRESS = Endpoint.get(
+            "/deployments/{name}/address", Permission.OPERATE, OfRole.class, Address.class,
+            "Tells the URL that a web role would have; neither it nor its deployment need exist")
+            .on(Target.DEPLOYMENT.creating());
 
     private GatewayApi() {}
+
+    public record OfRole(
+            @InPath @Named(Name.DEPLOYMENT) String name, @InQuery(fallback = "web") @Named(Name.ROLE) String role,
+            @InQuery(value = "The host of a route; without it the role's default name counts", fallback = "") String host) {}
+
+    /** @param url ends with a slash */
+    public record Address(String url) {}
 
     public record ListRequests(
             @InPath @Named(Name.DEPLOYMENT) String name,

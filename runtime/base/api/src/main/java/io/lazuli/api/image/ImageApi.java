@@ -7,6 +7,7 @@ import io.lazuli.api.InPath;
 import io.lazuli.api.InQuery;
 import io.lazuli.api.Name;
 import io.lazuli.api.Named;
+import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
 import io.lazuli.api.Target;
@@ -43,8 +44,9 @@ public final class ImageApi {
     /**
      * @param architectures as OCI names them, sorted
      * @param maxImageBytes of the blobs of one platform, as they are sent
+     * @param formatLevel of the cloud, which decides the keys that images can have; null from an earlier release
      */
-    public record Support(List<String> architectures, long maxImageBytes, int maxLayers) {}
+    public record Support(List<String> architectures, long maxImageBytes, int maxLayers, @Omittable Integer formatLevel) {}
 
     /** @param digest with {@code sha256:} */
     public record BlobRef(String digest, long sizeBytes) {}

@@ -6,11 +6,14 @@ import io.lazuli.api.Routes;
 import io.lazuli.api.gateway.GatewayApi;
 import io.lazuli.api.monitor.StatusApi.Readiness;
 import io.lazuli.gateway.LoggedRequest;
+import io.lazuli.spec.role.Route;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** What the API tells of the gateways. */
@@ -19,6 +22,7 @@ public record GatewayRoutes(GatewayView gateways) {
     public void addTo(Routes routes) {
         routes.answer(GatewayApi.READY, (request, call) -> ready());
         routes.answer(GatewayApi.READY_HEAD, (request, call) -> ready());
+        routes.serve(GatewayApi.ADDRESS, request -> CompletableFuture.completedStage(address(request)));
         routes.serve(GatewayApi.REQUESTS, request -> gateways
                 .requests(request.name(), sequences(request.marker()), request.maxPerGateway())
                 .thenApply(page -> new GatewayApi.Requests(page.requests().stream().map(GatewayRoutes::request).toList(),
@@ -28,6 +32,23 @@ public record GatewayRoutes(GatewayView gateways) {
     private CompletionStage<Answer<Readiness>> ready() {
         List<String> reasons = gateways.obstacle().stream().toList();
         return CompletableFuture.completedStage(Readiness.of(reasons.isEmpty(), false, reasons).answer());
+    }
+
+    private GatewayApi.Address address(GatewayApi.OfRole request) {
+        List<Route> routes = request.host().isEmpty() ? List.of() : List.of(routeOf(request.host()));
+        List<String> urls = gateways.urls(new WebRoleInfo(request.name(), request.role(), routes, ""));
+        // The default names come first.
+        return new GatewayApi.Address(urls.stream()
+                .filter(url -> routes.stream().allMatch(route -> url.matches("\\w+://" + Pattern.quote(route.host()) + "[:/].*")))
+                .findFirst().orElse(urls.getFirst()));
+    }
+
+    private static Route routeOf(String host) {
+        try {
+            return Route.parse(host);
+        } catch (IllegalArgumentException e) {
+            throw ApiException.invalid(e.getMessage());
+        }
     }
 
     private static GatewayApi.Request request(LoggedRequest logged) {

@@ -6,6 +6,7 @@ import io.lazuli.api.Routes;
 import io.lazuli.api.View;
 import io.lazuli.api.image.ImageApi;
 import io.lazuli.image.store.ImageStore.Sender;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.packing.image.Blob;
 import io.lazuli.packing.image.Digests;
 import io.lazuli.packing.image.ImageLimits;
@@ -20,13 +21,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Serves {@link ImageApi}. Each request has a virtual thread; the server limits their number. */
-public record ImageRoutes(ImageStore store, Function<View, ImageApi.Images> listing) {
+public record ImageRoutes(ImageStore store, Function<View, ImageApi.Images> listing, FormatLevel level) {
 
     public void addTo(Routes routes) {
         routes.serve(ImageApi.LIST,
                 (request, call) -> inBackground(() -> listing.apply(new View(call.caller(), call.project(), Map.of()))));
         routes.serve(ImageApi.SUPPORT, request -> CompletableFuture.completedStage(new ImageApi.Support(
-                store.architectures().stream().sorted().toList(), store.maxImageBytes(), ImageLimits.MAX_LAYERS)));
+                store.architectures().stream().sorted().toList(), store.maxImageBytes(), ImageLimits.MAX_LAYERS,
+                level.current())));
         routes.serve(ImageApi.MISSING, (request, call) -> inBackground(() -> missing(request.body().blobs(), call)));
         routes.serve(ImageApi.PUT_BLOB, (request, call) -> {
             InputStream bytes = call.stream();

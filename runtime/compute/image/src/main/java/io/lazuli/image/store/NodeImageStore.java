@@ -65,7 +65,7 @@ public final class NodeImageStore implements Service {
                 ? CompletableFuture.completedStage(null)
                 : CompletableFuture.runAsync(
                         () -> receipts.ofProject(resource.name()).forEach(receipts::delete), node.blocking()));
-        node.routes(new ImageRoutes(store, new ImageListing(blobs, references)::visibleIn)::addTo);
+        node.routes(new ImageRoutes(store, new ImageListing(blobs, references)::visibleIn, node.formatLevel())::addTo);
 
         long roundMillis = settings.unusedGraceMillis() / UnusedBlobs.ROUNDS_OF_GRACE;
         ImageCollector collector = new ImageCollector(blobs, receipts, references, node.warnings(), settings.uploadGraceMillis());
