@@ -388,9 +388,10 @@ final class RestoreRun {
         return retry.get(() -> target.state(item, optionsOf(item)));
     }
 
-    /** What only comes along with a single item, such as its account, is never replaced. */
+    /** What only comes along with a single item, such as its account, is not replaced. The secrets of a template are. */
     private RestoreOptions optionsOf(Item item) {
-        return new RestoreOptions(id, generation.manifest().end(), request.replace() && !selection.comesAlong(item),
+        return new RestoreOptions(id, generation.manifest().end(),
+                (request.replace() && !selection.comesAlong(item)) || selection.isTemplateSecret(item),
                 request.partial() && item.kind().equals(ItemKind.DATABASE));
     }
 

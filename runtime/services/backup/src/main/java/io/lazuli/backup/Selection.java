@@ -5,6 +5,7 @@ import io.lazuli.api.backup.BackupException;
 import io.lazuli.api.backup.BackupException.Reason;
 import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.secret.SecretApi;
 import io.lazuli.backup.RestoreRequest.ItemName;
 import io.lazuli.backup.pack.Catalog;
 import java.util.HashSet;
@@ -33,6 +34,8 @@ final class Selection {
     private final Set<String> accountsOfProjects = new TreeSet<>();
     /** The projects, accounts, secrets, databases and rules without which those that are asked for would not work. */
     private final Set<ItemName> needed = new HashSet<>();
+    /** Those among them that a template has generated for one of the deployments. */
+    private final Set<ItemName> templateSecrets = new HashSet<>();
 
     /** Fails if a single item is not there, or is in several accounts. */
     Selection(Catalog catalog, Manifests.Found generation, RestoreRequest request) {
@@ -66,12 +69,17 @@ final class Selection {
         }
     }
 
-    /** Whether the item only comes along with others. Such a one is never replaced. */
+    /** Whether the item only comes along with others. Such a one is never in the way. */
     boolean comesAlong(Item item) {
         if (item.kind().equals(ItemKind.ARCHIVE)) {
             return named.isEmpty();
         }
         return isNeeded(item) || (item.kind().equals(ItemKind.ACCOUNT) && !named.isEmpty());
+    }
+
+    /** The volumes of a restored deployment open only with the passwords that its template had generated for them. */
+    boolean isTemplateSecret(Item item) {
+        return templateSecrets.contains(new ItemName(item.kind(), item.name()));
     }
 
     /** The same for requests that ask for the same. */
@@ -107,8 +115,13 @@ final class Selection {
             String project = StoredItem.projectOf(stored.item());
             projectsWithCode.add(project);
             found.add(new ItemName(ItemKind.PROJECT, project));
-            stored.item().properties().path(Item.SECRETS)
-                    .forEach(secret -> found.add(new ItemName(ItemKind.SECRET, project + "/" + secret.asText())));
+            stored.item().properties().path(Item.SECRETS).forEach(secret -> {
+                ItemName name = new ItemName(ItemKind.SECRET, project + "/" + secret.asText());
+                found.add(name);
+                if (secret.asText().startsWith(SecretApi.prefixOfTemplate(stored.item().name()))) {
+                    templateSecrets.add(name);
+                }
+            });
             stored.item().properties().path(Item.DATABASES)
                     .forEach(database -> found.add(new ItemName(ItemKind.DATABASE, database.asText())));
         });
