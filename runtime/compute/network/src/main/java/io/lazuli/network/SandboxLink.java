@@ -12,6 +12,7 @@ import io.lazuli.spec.role.RoleOptions;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -113,6 +114,11 @@ final class SandboxLink implements NetworkNamespace {
     @Override
     public List<String> imagePrefix() throws IOException {
         return namespace.imagePrefix();
+    }
+
+    @Override
+    public InetAddress address() {
+        return router.plan.sandbox(number);
     }
 
     @Override

@@ -202,6 +202,21 @@ class SandboxRouterTest {
     }
 
     @Test
+    void anImageIsReachedAtItsOwnAddressByTheNodeAndByItself() throws Exception {
+        SandboxLink link = openImage();
+        String own = link.address().getHostAddress();
+        listen(link, own + ":" + service.getLocalPort(), own + ":9092", "0.0.0.0:80", "127.0.0.1:2019");
+
+        assertEquals(router.plan.caller().getHostAddress(), seenBy(INSTANCE_PORT));
+        assertEquals(router.plan.caller().getHostAddress(), seenBy(9092));
+        for (int port : List.of(service.getLocalPort(), 9092, 80)) {
+            assertEquals(own, call(link, own + ":" + port));
+        }
+        assertEquals("127.0.0.1", call(link, "127.0.0.1:2019"));
+        assertThrows(IOException.class, () -> seenBy(2019));
+    }
+
+    @Test
     @Needs(Prerequisite.BUSYBOX)
     void anImageFindsAnAliasAlsoAtTheAddressOfDockersNameServer() throws Exception {
         SandboxLink link = openImage();

@@ -8,6 +8,7 @@ import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.instance.Tenancy;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.util.List;
@@ -71,6 +72,11 @@ final class UnlinkedNetworks implements SandboxNetworks, NetworkNamespace {
     public List<String> imagePrefix() throws IOException {
         return Stream.concat(IdSpace.get().enter().stream(),
                 Stream.of("unshare", "--net")).toList();
+    }
+
+    @Override
+    public InetAddress address() {
+        return InetAddress.getLoopbackAddress();
     }
 
     @Override

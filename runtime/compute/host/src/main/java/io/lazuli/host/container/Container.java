@@ -14,6 +14,7 @@ import io.lazuli.host.session.SessionEntry;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.role.ImageOptions;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ public final class Container implements AutoCloseable {
 
     private final ContainerShell shell;
     private final Path directory;
+    private final InetAddress address;
     private final String id = "lazuli-" + UUID.randomUUID();
     private ContainerFiles files;
     private RuntimeConfig config;
@@ -49,6 +51,7 @@ public final class Container implements AutoCloseable {
     public Container(NetworkNamespace network, Path directory) throws IOException {
         this.shell = new ContainerShell(network.imagePrefix());
         this.directory = directory;
+        this.address = network.address();
         network.lost().thenRun(this::kill);
     }
 
@@ -59,7 +62,7 @@ public final class Container implements AutoCloseable {
      */
     public ContainerFiles mount(UnpackedImage image, InstanceKey key, ImageOptions options, List<String> ownNames,
             String resolverConfiguration) throws IOException {
-        files = new ContainerFiles(shell, directory, image, key, options, ownNames, resolverConfiguration);
+        files = new ContainerFiles(shell, directory, image, key, options, ownNames, address, resolverConfiguration);
         return files;
     }
 

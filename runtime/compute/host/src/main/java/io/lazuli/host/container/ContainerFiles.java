@@ -10,6 +10,7 @@ import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.role.ImageOptions;
 import io.lazuli.spec.role.VolumeMount;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -48,14 +49,15 @@ public final class ContainerFiles implements ServiceEntrypoint.ImageFiles {
 
     /** @param directory the run's; it is empty */
     ContainerFiles(ContainerShell shell, Path directory, UnpackedImage image, InstanceKey key, ImageOptions options,
-            List<String> ownNames, String resolverConfiguration) throws IOException {
+            List<String> ownNames, InetAddress address, String resolverConfiguration) throws IOException {
         this.shell = shell;
         this.root = new ImageRoot(shell, ROOT);
         this.directory = directory;
         String name = key.role() + "-" + key.index();
         this.hostname = name.substring(Math.max(0, name.length() - MAX_HOSTNAME_CHARS));
-        String hosts = Stream.concat(Stream.of("localhost", hostname), ownNames.stream())
-                .map(own -> "127.0.0.1\t" + own + "\n").collect(Collectors.joining());
+        String hosts = Stream.concat(Stream.of(hostname), ownNames.stream())
+                .map(own -> address.getHostAddress() + "\t" + own + "\n")
+                .collect(Collectors.joining("", "127.0.0.1\tlocalhost\n", ""));
         shell.run("its files cannot be prepared",
                 "mount -n -t tmpfs -o mode=755,size=16m,nosuid,nodev stage " + STAGE, "cd " + STAGE,
                 "mkdir root sys " + quote(upper()) + " " + quote(directory.resolve("work")),

@@ -1,6 +1,7 @@
 package io.lazuli.host.network;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -21,6 +22,9 @@ public interface NetworkNamespace extends AutoCloseable {
      * @throws IOException if there is no such space
      */
     List<String> imagePrefix() throws IOException;
+
+    /** The address at which the node connects to the servers inside. */
+    InetAddress address();
 
     /** The text of its {@code /etc/resolv.conf}. */
     String resolverConfiguration();

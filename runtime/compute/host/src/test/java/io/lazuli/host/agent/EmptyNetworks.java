@@ -6,6 +6,7 @@ import io.lazuli.host.network.SandboxNetworks;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.spec.instance.InstanceSpec;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.util.List;
@@ -67,6 +68,11 @@ final class EmptyNetworks implements SandboxNetworks, NetworkNamespace {
     public List<String> imagePrefix() throws IOException {
         return Stream.concat(IdSpace.get().enter().stream(),
                 Stream.of("unshare", "--net", "--mount", "--cgroup", "sh", "-ec", mounts + "; exec \"$@\"", "sh")).toList();
+    }
+
+    @Override
+    public InetAddress address() {
+        return InetAddress.ofLiteral("198.19.16.1");
     }
 
     @Override

@@ -52,7 +52,8 @@ class ImageRunTest extends ImageFixture {
         long pid = run("echo pid=$$ token=${#TOKEN} user=$USER. $(hostname) $(cat /etc/hosts /etc/resolv.conf);"
                 + " echo $(grep -E 'NoNew|Seccomp:' /proc/1/status) fds=$(ls /proc/self/fd).; unshare -U true || echo no-nesting;"
                 + " ip link set lo up || echo no-network; touch /dev/shm/a /new && echo writes");
-        assertLogged("pid=1 token=" + SECRET.length() + " user=. main-0", "127.0.0.1 my_alias", "nameserver 127.0.0.11",
+        assertLogged("pid=1 token=" + SECRET.length() + " user=. main-0", "127.0.0.1 localhost 198.19.16.1 main-0",
+                "198.19.16.1 my_alias", "nameserver 127.0.0.11",
                 "NoNewPrivs: 1 Seccomp: 2 fds=0 1 2 3.", "no-nesting", "no-network", "writes");
         assertFalse(read(pid, "status").contains("Uid:\t0\t"));
         assertTrue(Integer.parseInt(read(pid, "oom_score_adj").strip()) >= 500);
