@@ -138,7 +138,7 @@ class HostileInputTest {
 
         private static BuildahScript dockerfile(String text) throws IOException, PackingException {
             return BuildahScript.of(new Dockerfile(text, "", Map.of(), "amd64"),
-                    new BuildahInputs(Map.of(), Set.of(), Set.of(), 28, path -> path, 0));
+                    new BuildahInputs(Map.of(), Set.of(), Set.of(), 28, path -> path, 0, Set.of()));
         }
 
         public static void dockerfileArguments(Random random, Path directory) {

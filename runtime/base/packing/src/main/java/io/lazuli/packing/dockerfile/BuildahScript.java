@@ -14,10 +14,11 @@ import java.util.Set;
  * @param volumes of the result. The text has none, because buildah would drop what later steps write to them
  * @param ports those of TCP that the Dockerfile itself exposes, in ascending order
  * @param notes sentences for people
+ * @param needsTools whether the documents must have {@link #TOOLS}
  */
 public record BuildahScript(
         String text, Map<String, String> documents, Map<String, String> carriers, Set<String> volumes, List<Integer> ports,
-        List<String> notes) {
+        List<String> notes, boolean needsTools) {
 
     /** Each step sees the {@code /dev} of buildah, so this leaves no mount point in the image. */
     public static final String DOCUMENTS = "/dev/lazuli";
@@ -25,6 +26,9 @@ public record BuildahScript(
     public static final String DOCUMENTS_CONTEXT = "here-documents";
     /** The documents below this are executable. */
     public static final String SCRIPTS = "run/";
+    /** The directory among the documents that is the root of a stage with {@link #PROGRAMS} in {@code /bin}. */
+    public static final String TOOLS = "tools";
+    public static final List<String> PROGRAMS = List.of("sh", "chmod", "mv");
 
     public static BuildahScript of(Dockerfile file, BuildahInputs inputs) throws PackingException, IOException {
         return new BuildahTranslator(file, inputs).translate();

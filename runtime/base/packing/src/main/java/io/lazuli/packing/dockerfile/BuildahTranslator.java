@@ -33,6 +33,9 @@ final class BuildahTranslator {
     private final Set<String> notes = new LinkedHashSet<>();
     private final Map<Integer, StageScope> scopes = new HashMap<>();
     private StageScope scope = new StageScope();
+    /** Where the present stage begins in the text. */
+    private int stageStart;
+    private boolean needsTools;
 
     BuildahTranslator(Dockerfile file, BuildahInputs inputs) {
         this.file = file;
@@ -61,8 +64,8 @@ final class BuildahTranslator {
         }
         inputs.secrets().stream().filter(file::declares).forEach(name -> notes.add(name + " is a secret, which no ARG gets;"
                 + " write RUN --mount=type=secret,id=" + name + ",env=" + name + " before the command that needs it."));
-        return new BuildahScript(
-                text.toString(), documents, masked.carriers(), scope.volumes, List.copyOf(scope.ports), List.copyOf(notes));
+        return new BuildahScript(text.toString(), documents, masked.carriers(), scope.volumes, List.copyOf(scope.ports),
+                List.copyOf(notes), needsTools);
     }
 
     private void begin(Dockerfile.Stage stage) throws PackingException {
@@ -74,6 +77,7 @@ final class BuildahTranslator {
         };
         scope.checkLimits(stage.from());
         scopes.put(stage.index(), scope);
+        stageStart = text.length();
         write("FROM " + nameOf(base) + " AS " + nameOf(stage));
         declare(scope.arguments, scope.variables);
         if (stage.steps().stream().anyMatch(step -> step.keyword().equals("RUN"))) {
@@ -179,9 +183,9 @@ final class BuildahTranslator {
         return (script.startsWith("#!") ? "" : ". ") + BuildahScript.DOCUMENTS + "/" + path;
     }
 
-    private void copy(Instruction step) throws PackingException {
+    private void copy(Instruction step) throws PackingException, IOException {
         // --link only changes what the cache can reuse.
-        List<String> flags = new ArrayList<>(step.flagsWithout("--link", "--from"));
+        List<String> flags = step.flagsWithout("--link", "--from");
         for (String flag : flags) {
             String name = flag.split("=", 2)[0];
             if (LATER_FLAGS.getOrDefault(name, 0) > inputs.minorVersion()) {
@@ -192,30 +196,43 @@ final class BuildahTranslator {
         if (step.keyword().equals("ADD") && words.of(step).getFirst().matches("(git@|git://|https?://.*\\.git(#|$)).*")) {
             throw step.refusal("ADD cannot fetch a Git repository here; write RUN git clone");
         }
-        for (String word : step.flagValues("--from")) {
-            flags.add("--from=" + nameOf(step, word));
+        CopyTranslator copy = new CopyTranslator(this, step, inputs);
+        Optional<CopyStep> result = copy.translate(step.documents().isEmpty() ? ofFiles(step, flags) : ofDocuments(step, flags));
+        notes.addAll(copy.notes);
+        for (String line : copy.earlierStage) {
+            insert(stageStart, line);
+            stageStart += line.length() + 1;
+            needsTools = true;
         }
-        if (step.documents().isEmpty()) {
-            write(step.textWith(flags, step.arguments()));
-        } else {
-            copyDocuments(step, flags);
+        if (result.isPresent()) {
+            write(result.get().text());
         }
     }
 
-    private void copyDocuments(Instruction step, List<String> flags) throws PackingException {
+    private CopyStep ofFiles(Instruction step, List<String> flags) throws PackingException {
+        List<String> paths = step.execForm().orElse(words.of(step));
+        if (paths.size() < 2) {
+            throw step.refusal("write " + step.keyword() + " SOURCE DESTINATION");
+        }
+        List<String> from = step.flagValues("--from");
+        return new CopyStep(step.keyword(), flags, from.isEmpty() ? "" : nameOf(step, from.getLast()),
+                paths.subList(0, paths.size() - 1), paths.getLast(), step.execForm().isPresent());
+    }
+
+    private CopyStep ofDocuments(Instruction step, List<String> flags) throws PackingException {
         String destination = words.of(step).getLast();
         String markers = step.documents().stream().map(one -> one.marker() + " ").collect(Collectors.joining());
         if (!String.join(" ", words.of(step)).equals(markers + destination)
                 || !step.documents().stream().allMatch(one -> one.name().matches("\\.?\\w[\\w.-]{0,99}"))) {
             throw step.refusal("write COPY <<NAME DESTINATION, and copy other files in a step of their own");
         }
-        List<String> line = new ArrayList<>(flags);
+        List<String> sources = new ArrayList<>();
         for (Instruction.HereDocument one : step.documents()) {
             String content = one.expands() ? words.expandDocument(step, one.content(), scope.variables) : one.content();
-            line.add(shortDigest(content) + "/" + one.name());
-            documents.put(line.getLast(), content);
+            sources.add(shortDigest(content) + "/" + one.name());
+            documents.put(sources.getLast(), content);
         }
-        write("COPY --from=" + BuildahScript.DOCUMENTS_CONTEXT + " " + String.join(" ", line) + " " + destination);
+        return new CopyStep("COPY", flags, BuildahScript.DOCUMENTS_CONTEXT, sources, destination, false);
     }
 
     String expand(Instruction step, String word) throws PackingException {
@@ -249,7 +266,11 @@ final class BuildahTranslator {
     }
 
     private void write(String line) throws PackingException {
-        if (line.contains("\n") || text.append(line).append('\n').length() > MAX_TEXT_CHARS) {
+        insert(text.length(), line);
+    }
+
+    private void insert(int position, String line) throws PackingException {
+        if (line.contains("\n") || text.insert(position, line + "\n").length() > MAX_TEXT_CHARS) {
             throw new PackingException("a variable in a mount or in the default of an ARG has a line break, or is too long");
         }
     }

@@ -26,11 +26,12 @@ class DockerfileTest {
         return new Dockerfile(text, target, Map.of("GIVEN", "22"), "amd64");
     }
 
-    private static BuildahScript script(String text) throws PackingException, IOException {
+    private static BuildahScript script(String text, SourcePattern... unmatched) throws PackingException, IOException {
         Dockerfile file = read(text, "");
         Map<String, BuildahInputs.LocalImage> images =
                 file.images().stream().collect(Collectors.toMap(one -> one, one -> new BuildahInputs.LocalImage("ID", BASE)));
-        return BuildahScript.of(file, new BuildahInputs(images, Set.of("TOKEN"), Set.of(), 28, path -> path, 512));
+        return BuildahScript.of(file,
+                new BuildahInputs(images, Set.of("TOKEN"), Set.of(), 28, path -> path, 512, Set.of(unmatched)));
     }
 
     private static String lastLine(String text) throws PackingException, IOException {
@@ -102,6 +103,29 @@ class DockerfileTest {
     }
 
     @Test
+    void aPatternWithoutAMatchIsSkippedOnlyForItsOwnOrigin() throws Exception {
+        String text = "FROM a\nENV P=b*\nCOPY [\"./$P\", \"c d\", \"e/\"]\nADD b* e/\nCOPY --from=a b* e/\nCOPY f e/";
+        BuildahScript script = script(text, new SourcePattern("", "/b*"), new SourcePattern("", "/f"));
+
+        assertTrue(script.text().endsWith("\nCOPY [\"c d\",\"e/\"]\nCOPY --from=ID b* e/\nCOPY f e/\n"), script.text());
+        assertEquals(2, script.notes().size());
+    }
+
+    @Test
+    void onlyASymbolicModeNeedsAFurtherStage() throws Exception {
+        assertEquals("COPY --chmod=0755 b c", lastLine("FROM a\nCOPY --chmod=0755 b c"));
+        for (String mode : List.of("+x", "u+x", "a+rX", "u=rwx,go=rx", "g-w", "g=u", "o=", "u+r-w", "${M:-+x}")) {
+            assertEquals("COPY --chown=app --from=line-2.chmod /copied/* c",
+                    lastLine("FROM a\nCOPY --chmod=" + mode + " --chown=app b c"));
+        }
+        for (String mode : List.of("x", "u", "+x,", "789", "+x;id", "g=uo")) {
+            String message = assertThrows(PackingException.class, () -> script("FROM a\nCOPY --chmod=" + mode + " b c"))
+                    .getMessage();
+            assertTrue(message.startsWith("line 2: '" + mode + "' is no mode"), message);
+        }
+    }
+
+    @Test
     void aSecretThatNoStepGetsIsNamed() throws Exception {
         assertEquals(2, script("FROM a\nARG TOKEN\nRUN --mount=type=secret,id=other b").notes().size());
     }
@@ -133,7 +157,7 @@ class DockerfileTest {
     void anyTextIsTranslatedOrRefusedAndSurvivesQuoting() throws Exception {
         List<String> parts = List.of("\nFROM ", "\nRUN ", "\nCOPY ", "\nADD ", "\nARG ", "\nENV ", "\nVOLUME ", "\nWORKDIR ",
                 " AS ", "--mount=", "--from=", "type=secret", "from", "<<", "\na\n", "a", "0", " ", "\\", "\n", "$", "${", "}",
-                ":-", "=", ",", "'", "\"", "[", "]", "null", "#");
+                ":-", "=", ",", "'", "\"", "[", "]", "null", "#", "--chmod=", "+x", "*");
         Random random = new Random(TestSeed.get());
         Instruction any = new Instruction(1, "ARG", List.of(), "", List.of());
         for (int round = 0; round < 3_000; round++) {

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,6 +24,8 @@ final class BuildahLog implements Consumer<String> {
     private final Map<String, BuildahInputs.LocalImage> images;
     private final Consumer<String> log;
     private final Set<String> stepImages = ConcurrentHashMap.newKeySet();
+    /** It is held back, because the build may go on. */
+    private final AtomicReference<Optional<UnmatchedError>> unmatched = new AtomicReference<>(Optional.empty());
     private volatile boolean committed;
 
     BuildahLog(Map<String, BuildahInputs.LocalImage> images, Consumer<String> log) {
@@ -33,7 +36,10 @@ final class BuildahLog implements Consumer<String> {
     @Override
     public void accept(String line) {
         Matcher step = STEP_IMAGE.matcher(line);
-        if (step.find()) {
+        Optional<UnmatchedError> error = UnmatchedError.parse(line);
+        if (error.isPresent()) {
+            unmatched.getAndSet(error).map(UnmatchedError::line).ifPresent(this::show);
+        } else if (step.find()) {
             if (stepImages.size() < MAX_STEPS) {
                 stepImages.add(step.group(1));
             }
@@ -41,12 +47,21 @@ final class BuildahLog implements Consumer<String> {
             Optional.of(line.substring(0, step.start())).filter(rest -> !rest.isEmpty()).ifPresent(log);
         } else if (!NOISE.matcher(line).matches() || !(committed || line.contains("COMMIT"))) {
             committed = false;
-            String named = CACHE_HIT.matcher(line).replaceFirst("");
-            for (Map.Entry<String, BuildahInputs.LocalImage> image : images.entrySet()) {
-                named = named.replace(image.getValue().id(), image.getKey());
-            }
-            log.accept(named);
+            show(line);
         }
+    }
+
+    void show(String line) {
+        String named = CACHE_HIT.matcher(line).replaceFirst("");
+        for (Map.Entry<String, BuildahInputs.LocalImage> image : images.entrySet()) {
+            named = named.replace(image.getValue().id(), image.getKey());
+        }
+        log.accept(named);
+    }
+
+    /** The error that has been held back since the last call. */
+    Optional<UnmatchedError> takeUnmatched() {
+        return unmatched.getAndSet(Optional.empty());
     }
 
     /** The starts of their ids. */

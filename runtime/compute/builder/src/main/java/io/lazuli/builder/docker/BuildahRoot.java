@@ -3,6 +3,7 @@ package io.lazuli.builder.docker;
 import io.lazuli.host.ids.OwnedFiles;
 import io.lazuli.host.image.UnpackedImage;
 import io.lazuli.kernel.ids.SystemTool;
+import io.lazuli.packing.dockerfile.BuildahScript;
 import io.lazuli.packing.image.ImageConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,10 +13,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The files of the container in which buildah runs: copies of it, of a shell and of their libraries, and no more of the node. */
 record BuildahRoot(Path directory) implements UnpackedImage {
@@ -52,19 +51,9 @@ record BuildahRoot(Path directory) implements UnpackedImage {
     /** Fills an empty directory. It blocks. */
     static BuildahRoot write(Buildah buildah, Path directory) throws IOException {
         BuildahRoot root = new BuildahRoot(directory.toAbsolutePath());
-        // ldd fails for a static program.
-        String linked = SystemTool.run(
-                List.of("/bin/sh", "-c", "ldd \"$0\" /bin/sh || [ $? = 1 ]", buildah.program().toString()), TIMEOUT);
-        Set<String> copied = LIBRARY.matcher(linked).results().map(found -> found.group(1))
-                .collect(Collectors.toCollection(TreeSet::new));
         // A program may look for its libraries from its own path.
-        copied.addAll(List.of(buildah.program().toString(), "/bin/sh", "/etc/ld.so.cache"));
-        copied.addAll(PUBLIC_ROOTS);
-        for (String path : copied) {
-            if (Files.isReadable(Path.of(path))) {
-                Files.copy(Path.of(path), root.place(path), StandardCopyOption.REPLACE_EXISTING);
-            }
-        }
+        root.copyPrograms(List.of(buildah.program().toString(), "/bin/sh"));
+        root.copy(PUBLIC_ROOTS);
         Files.createSymbolicLink(root.place(PROGRAM), buildah.program());
         for (Map.Entry<String, String> file : FILES.entrySet()) {
             Files.setPosixFilePermissions(Files.writeString(root.place(file.getKey()), file.getValue()),
@@ -75,6 +64,30 @@ record BuildahRoot(Path directory) implements UnpackedImage {
         }
         OwnedFiles.chownTree(directory, 0, 0);
         return root;
+    }
+
+    /** Makes the root of the stages that apply symbolic modes. It blocks. */
+    static void writeTools(Path directory) throws IOException {
+        new BuildahRoot(directory.toAbsolutePath())
+                .copyPrograms(BuildahScript.PROGRAMS.stream().map(name -> "/bin/" + name).toList());
+    }
+
+    /** With their libraries. */
+    private void copyPrograms(List<String> programs) throws IOException {
+        // ldd fails for a static program.
+        String linked = SystemTool.run(
+                Stream.concat(Stream.of("/bin/sh", "-c", "ldd \"$@\" || [ $? = 1 ]", "sh"), programs.stream()).toList(), TIMEOUT);
+        copy(LIBRARY.matcher(linked).results().map(found -> found.group(1)).distinct().toList());
+        copy(programs);
+        copy(List.of("/etc/ld.so.cache"));
+    }
+
+    private void copy(List<String> paths) throws IOException {
+        for (String path : paths) {
+            if (Files.isReadable(Path.of(path))) {
+                Files.copy(Path.of(path), place(path), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
     }
 
     private Path place(String path) throws IOException {

@@ -6,6 +6,7 @@ import io.lazuli.host.ids.IdSpace;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.dockerfile.BuildahInputs;
 import io.lazuli.packing.dockerfile.BuildahScript;
+import io.lazuli.packing.dockerfile.SourcePattern;
 import io.lazuli.packing.image.Blob;
 import io.lazuli.packing.image.ImageException;
 import io.lazuli.packing.image.ImageLock;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -39,6 +41,8 @@ final class BuildahSession {
             done
             [ -z "$unused" ] || buildah rmi --force $unused
             """;
+    /** Each step that copies nothing from a stage costs one, which takes the finished steps from the cache. */
+    private static final int MAX_ATTEMPTS = 32;
     private static final Logger LOG = LoggerFactory.getLogger(BuildahSession.class);
 
     private final DockerBuild cloud;
@@ -65,13 +69,15 @@ final class BuildahSession {
         Map<String, BuildahInputs.LocalImage> images = provideImages(targets);
         List<BuildahScript> scripts = new ArrayList<>();
         for (DockerTarget target : targets) {
-            scripts.add(target.translate(images, workspace.job().secrets().keySet(), buildah, workspace.limits().memoryMib()));
+            scripts.add(translate(target, images, Set.of()));
         }
         BuildahSandbox.handOver(workspace.source());
         BuildahLog log = new BuildahLog(images, workspace::say);
         Map<String, ImageLock.Entry> results = new LinkedHashMap<>();
         for (int i = 0; i < targets.size(); i++) {
-            results.put(targets.get(i).order().name(), buildOne(targets.get(i), scripts.get(i), "localhost/target-" + i, log));
+            String tag = "localhost/target-" + i;
+            runSteps(targets.get(i), scripts.get(i), images, tag, log);
+            results.put(targets.get(i).order().name(), store(scripts.get(i), tag));
         }
         List<String> kept =
                 Stream.concat(log.stepImages().stream(), images.values().stream().map(BuildahInputs.LocalImage::id)).toList();
@@ -91,15 +97,40 @@ final class BuildahSession {
         return new BaseImages(cloud, workspace, sandbox, cached, used).provide(references, inResults);
     }
 
-    private ImageLock.Entry buildOne(DockerTarget target, BuildahScript script, String tag, BuildahLog log)
-            throws IOException, ImageException, InterruptedException {
+    private BuildahScript translate(DockerTarget target, Map<String, BuildahInputs.LocalImage> images,
+            Set<SourcePattern> unmatched) throws IOException {
+        return target.translate(images, workspace.job().secrets().keySet(), buildah, workspace.limits().memoryMib(), unmatched);
+    }
+
+    /** Only buildah sees the files of a stage, and it fails at a step whose patterns match none. Then it runs without that. */
+    private void runSteps(DockerTarget target, BuildahScript first, Map<String, BuildahInputs.LocalImage> images, String tag,
+            BuildahLog log) throws IOException, InterruptedException {
         String name = DockerTarget.nameOf(target.order());
         workspace.say("Building " + name + " with buildah 1." + buildah.minorVersion());
-        script.notes().forEach(workspace::say);
-        int exitCode = sandbox.run(target.prepare(script, tag, workspace), log);
-        if (exitCode != 0) {
-            throw new BuildFailure("a step of " + name + " has failed with exit code " + exitCode + "; the log has its reason");
+        Set<SourcePattern> unmatched = new HashSet<>();
+        Set<String> notes = new HashSet<>();
+        BuildahScript script = first;
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            script.notes().stream().filter(notes::add).forEach(workspace::say);
+            int exitCode = sandbox.run(target.prepare(script, tag, workspace), log);
+            Optional<UnmatchedError> error = log.takeUnmatched();
+            if (exitCode == 0) {
+                return;
+            }
+            String failed = script.text();
+            if (error.isPresent() && unmatched.addAll(error.get().patterns())) {
+                script = translate(target, images, unmatched);
+            }
+            if (script.text().equals(failed)) {
+                error.map(UnmatchedError::line).ifPresent(log::show);
+                throw new BuildFailure(
+                        "a step of " + name + " has failed with exit code " + exitCode + "; the log has its reason");
+            }
         }
+        throw new BuildFailure(name + " has " + MAX_ATTEMPTS + " or more steps whose patterns match nothing; remove some");
+    }
+
+    private ImageLock.Entry store(BuildahScript script, String tag) throws IOException, ImageException, InterruptedException {
         Map<String, Blob> known = new HashMap<>(cached.layers());
         known.putAll(resultLayers);
         known.putAll(used.layers());

@@ -7,6 +7,7 @@ import io.lazuli.packing.PackingException;
 import io.lazuli.packing.dockerfile.BuildahInputs;
 import io.lazuli.packing.dockerfile.BuildahScript;
 import io.lazuli.packing.dockerfile.Dockerfile;
+import io.lazuli.packing.dockerfile.SourcePattern;
 import io.lazuli.packing.image.ImageException;
 import io.lazuli.spec.agent.ImageSupport;
 import java.io.IOException;
@@ -22,14 +23,15 @@ import java.util.stream.Stream;
 /**
  * One Dockerfile of a build. Methods block.
  *
- * @param context a real path in the source
+ * @param context a folder of the source
  * @param contextInside the same as buildah sees it
  */
-record DockerTarget(BuildApi.Dockerfile order, Dockerfile file, StepVariables variables, Path context, String contextInside) {
+record DockerTarget(
+        BuildApi.Dockerfile order, Dockerfile file, StepVariables variables, BuildContext context, String contextInside) {
 
     private static final String SOURCE = "/source";
-    /** The command line has applied the user's patterns, and adds a Dockerfile that is not in the context under this name. */
-    private static final String IGNORED = ".lazuli.Dockerfile*\n";
+    /** The command line has applied the user's patterns. */
+    private static final String IGNORED = BuildContext.ADDED_DOCKERFILE + "*\n";
     /** The steps keep the container's filter of system calls, its limit of open files, and its name, which resolves. */
     private static final String BUILD = "buildah build --pull-never --layers --force-rm --format docker --identity-label=false"
             + " --security-opt seccomp=unconfined --ulimit nofile=$(ulimit -Hn) --uts host"
@@ -53,17 +55,17 @@ record DockerTarget(BuildApi.Dockerfile order, Dockerfile file, StepVariables va
             Dockerfile file = new Dockerfile(new String(Files.readAllBytes(path), StandardCharsets.UTF_8), order.stage(),
                     arguments, ImageSupport.UNTRIED.architecture());
             StepVariables variables = new StepVariables(file, workspace.job().secrets(), workspace.mirrorVariables());
-            return new DockerTarget(order, file, variables, context, SOURCE + "/" + top.relativize(context));
+            return new DockerTarget(order, file, variables, new BuildContext(context), SOURCE + "/" + top.relativize(context));
         } catch (PackingException e) {
             throw refusal(order, e.getMessage());
         }
     }
 
-    BuildahScript translate(Map<String, BuildahInputs.LocalImage> images, Set<String> secrets, Buildah buildah, int memoryMib)
-            throws IOException {
+    BuildahScript translate(Map<String, BuildahInputs.LocalImage> images, Set<String> secrets, Buildah buildah, int memoryMib,
+            Set<SourcePattern> unmatched) throws IOException {
         try {
             return BuildahScript.of(file, new BuildahInputs(
-                    images, secrets, variables.implicit, buildah.minorVersion(), new BuildContext(context), memoryMib));
+                    images, secrets, variables.implicit, buildah.minorVersion(), context, memoryMib, unmatched));
         } catch (PackingException e) {
             throw refusal(order, e.getMessage());
         }
@@ -90,6 +92,9 @@ record DockerTarget(BuildApi.Dockerfile order, Dockerfile file, StepVariables va
             if (document.getKey().startsWith(BuildahScript.SCRIPTS)) {
                 Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
             }
+        }
+        if (script.needsTools()) {
+            BuildahRoot.writeTools(documents.resolve(BuildahScript.TOOLS));
         }
         script.carriers().forEach(variables::passByEnvironment);
         return new BuildahSandbox.Call(variables.script + BUILD,

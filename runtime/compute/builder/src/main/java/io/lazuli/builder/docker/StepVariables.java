@@ -57,8 +57,9 @@ final class StepVariables {
 
     /** The name must not change what buildah itself does. */
     void passByEnvironment(String name, String value) {
-        environment.put(name, value);
-        options.add("--build-arg=" + name);
+        if (environment.put(name, value) == null) {
+            options.add("--build-arg=" + name);
+        }
     }
 
     /** A Dockerfile that declares the name has its own use for it, and may copy it into the image. */

@@ -152,6 +152,71 @@ class DockerBuildTest {
     }
 
     @Test
+    void aPatternWithoutAMatchCopiesNothingUntilItHasOne() throws Exception {
+        String dockerfile = """
+                FROM scratch AS files
+                COPY *.opt /in/
+                FROM scratch
+                ARG KIND=opt
+                COPY .npmr[c] .lazuli.* /never/
+                ADD ["a b", "*.opt", "absent/*", "/mixed/"]
+                COPY ./*.$KIND /variable/
+                COPY --from=files --chmod=+x /in/*.opt /in/?.opt /staged/
+                COPY --from=images.invalid/busybox /etc/*.opt /never
+                """;
+        node.files.putAll(Map.of("a b", "1", ".lazuli.Dockerfile", ""));
+        Map<String, String> without = Map.of("mixed/", "0:0 ", "mixed/a b", "0:0 1");
+        assertEquals(without, node.filesOf(node.build(dockerfile)), node.log());
+        assertHas(node.log(), "Line 8: '/in/*.opt' matches nothing");
+        assertFalse(node.log().contains("Error"), node.log());
+
+        node.files.put("c.opt", "2");
+        assertFiles(node.build(dockerfile), Map.of("mixed/c.opt", "0:0 2", "variable/c.opt", "0:0 2", "staged/c.opt", "0:0 2"));
+
+        node.files.remove("c.opt");
+        assertEquals(without, node.filesOf(node.build(dockerfile)), node.log());
+
+        assertHas(node.run("FROM scratch\nCOPY b* absent /in/"), "has failed");
+        assertHas(node.log(), "\"/absent\": no such file");
+    }
+
+    @Test
+    void aSymbolicModeChangesOnlyWhatIsCopiedAndNeedsNothingOfTheImage() throws Exception {
+        String dockerfile = """
+                FROM images.invalid/busybox AS made
+                RUN mkdir -p /out/sub && cd /out && touch .data sub/tool && ln -s /bin/chmod link \\
+                    && chmod 600 .data && chmod 700 sub sub/tool && chown 7:8 .data
+                FROM scratch
+                COPY --from=made /etc/passwd /etc/group /etc/
+                USER app
+                WORKDIR /app
+                ARG MODE=+x
+                COPY run.sh kept
+                COPY --chmod=$MODE run.sh .
+                COPY --chmod=u=rwx,go= --chown=app:app ru*.sh renamed
+                COPY --from=made --chmod=a+rX /out /app
+                COPY --from=made --chmod=g+w /ou? /tree
+                COPY --chmod=+w <<EOF /note
+                EOF
+                """;
+        node.files.put("run.sh", "1");
+        ImageLock.Entry first = node.build(dockerfile);
+        Map<String, String> modes = node.modesOf(first);
+        Map.of("app/kept", "0:0 644", "app/run.sh", "0:0 755", "app/renamed", "101:102 700", "app/.data", "7:8 644",
+                "app/sub/", "0:0 755", "app/sub/tool", "0:0 755", "tree/sub/tool", "0:0 720", "tree/", "0:0 755",
+                "note", "0:0 666", "app/link", "0:0 777")
+                .forEach((path, mode) -> assertEquals(mode, modes.get(path), path + " in " + modes));
+        assertEquals(List.of(), modes.keySet().stream().filter(path -> !path.matches("(app|etc|tree)/.*|note")).toList());
+        assertEquals(first, node.build(dockerfile), node.log());
+
+        node.files.put("run.sh", "2");
+        node.settings.put("MODE", "go-r");
+        ImageLock.Entry changed = node.build(dockerfile);
+        assertFiles(changed, Map.of("app/run.sh", "0:0 2", "app/renamed", "101:102 2"));
+        assertEquals("0:0 600", node.modesOf(changed).get("app/run.sh"));
+    }
+
+    @Test
     void aStoppedBuildLeavesOnlyItsFinishedStepsToTheNext() throws Exception {
         String first = FROM + "RUN echo 1 >/whole\n";
         node.stopAt = Optional.of("waiting");

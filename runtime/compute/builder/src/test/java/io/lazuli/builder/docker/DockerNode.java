@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -84,6 +85,16 @@ final class DockerNode {
 
     /** The small files of an image, each as {@code UID:GID TEXT}. */
     Map<String, String> filesOf(ImageLock.Entry image) throws IOException {
+        return describe(image, (entry, text) -> text);
+    }
+
+    /** The same as {@code UID:GID MODE}. */
+    Map<String, String> modesOf(ImageLock.Entry image) throws IOException {
+        return describe(image, (entry, text) -> Integer.toOctalString(entry.getMode() & 07777));
+    }
+
+    private Map<String, String> describe(ImageLock.Entry image, BiFunction<TarArchiveEntry, String, String> detail)
+            throws IOException {
         Map<String, String> found = new TreeMap<>();
         for (Blob layer : images.resolve(image.digest()).layers()) {
             try (TarArchiveInputStream tar =
@@ -91,7 +102,7 @@ final class DockerNode {
                 for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                     if (entry.getSize() < 4096) {
                         found.put(entry.getName(), entry.getLongUserId() + ":" + entry.getLongGroupId() + " "
-                                + new String(tar.readAllBytes(), StandardCharsets.UTF_8).strip());
+                                + detail.apply(entry, new String(tar.readAllBytes(), StandardCharsets.UTF_8).strip()));
                     }
                 }
             }
