@@ -25,6 +25,7 @@ public final class PackageLimits {
     public static final int DEFAULT_JAVA_PROGRAM_MEMORY_MIB = 512;
     public static final int MAX_HEALTH_PATH_CHARS = 256;
     public static final int MAX_PORTS_PER_ROLE = 16;
+    public static final int MAX_ENDPOINTS_PER_ROLE = 8;
     /** Of a role, and of each public port. */
     public static final int MAX_CLIENT_NETWORKS = 32;
     public static final int MAX_VOLUMES_PER_ROLE = 8;

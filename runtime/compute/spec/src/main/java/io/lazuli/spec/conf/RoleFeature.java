@@ -23,6 +23,7 @@ public record RoleFeature(int level, String atDeploy, String atUpload) {
     static final RoleFeature DATABASES = one(FormatLevel.DATABASES, "the key databases").atUpload("");
     static final RoleFeature IDENTITIES = several(FormatLevel.IDENTITIES, "the keys identity and sign-in");
     static final RoleFeature NETWORKS = several(FormatLevel.NETWORKS, "the keys ports, publish, private and client-networks");
+    static final RoleFeature ENDPOINTS = one(FormatLevel.COMPOSE, "the key endpoints");
     static final RoleFeature VOLUMES =
             several(FormatLevel.VOLUMES, "volumes and the key update").atUpload("the keys volumes, volumes-of and update");
     static final RoleFeature SHARED_VOLUMES = several(FormatLevel.SHARED_VOLUMES, "shared and read-only volumes");

@@ -278,6 +278,14 @@ public final class RoleKeyTable {
                     .since(RoleFeature.NETWORKS).byDefault("`off`"),
             key("publish.NAME.client-networks", RANGES, "The clients that may connect.")
                     .since(RoleFeature.NETWORKS).byDefault("all clients"),
+            key(EndpointConf.KEY, entries("up to 8 blocks by name", EndpointConf::ports, String::valueOf),
+                    "Further HTTP ports of the image. Each gets the default names that a role of its name would have.")
+                    .addedTo(NETWORK, "endpoints", RoleFeature.ENDPOINTS).only(WEB_ROLES, IMAGES).setBy(PACKAGE_ONLY),
+            key("endpoints.NAME.port", NetworkConf.PORT_NUMBER, "The port on which the image serves the endpoint.")
+                    .since(RoleFeature.ENDPOINTS).byDefault("must be set").setBy(PACKAGE_ONLY).with(UNDOUBTED),
+            key("endpoints.NAME.routes", unread("a list of up to 250 texts"), "Its further addresses, as in `routes`.")
+                    .since(RoleFeature.ENDPOINTS).byDefault("none").setBy("--route").with(IN_PLACE),
+            derived("", EndpointConf::routes).addedTo(NETWORK, "endpointRoutes", RoleFeature.ENDPOINTS).with(IN_PLACE),
 
             // The gateway.
             key("protocol", choice(HttpProtocol.values()).readBy(GatewayConf::protocol),

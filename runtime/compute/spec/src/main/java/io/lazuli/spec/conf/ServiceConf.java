@@ -148,6 +148,7 @@ public final class ServiceConf {
         }
         ImageConf.checkAliases(top, manifests);
         NetworkConf.checkPublicPorts(top, manifests);
+        EndpointConf.checkNames(top, manifests);
         List<RoleManifest> linked = VolumeConf.withOwners(top,
                 DependencyConf.withAwaitedJobs(top, JobConf.withMigrations(top, SharedVolumeConf.unified(top, manifests))));
         DependencyConf.checkOwners(top, linked);

@@ -2,6 +2,7 @@ package io.lazuli.spec.role;
 
 import io.lazuli.role.delivery.QueueOptions;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * What a package can say of a role from the format level {@code WEB_ROLES} on.
@@ -93,6 +94,11 @@ public record RoleOptions(
 
     public RoleOptions withNetwork(NetworkOptions other) {
         return with("network", other);
+    }
+
+    /** @param routes gives those of an endpoint by its name */
+    public RoleOptions withEndpointRoutes(Function<String, List<Route>> routes) {
+        return network.endpoints().isEmpty() ? this : withNetwork(network.withEndpointRoutes(routes));
     }
 
     public RoleOptions withVolumes(VolumeOptions other) {

@@ -1,6 +1,7 @@
 package io.lazuli.spec.web;
 
 import io.lazuli.spec.role.GatewayPolicy;
+import io.lazuli.spec.role.NetworkOptions;
 import io.lazuli.spec.role.RoleSpec;
 import io.lazuli.spec.role.Route;
 import io.lazuli.spec.role.SignInRule;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A role with HTTP or TCP ports as gateways know it, whether it has instances or not.
@@ -109,6 +111,19 @@ public record WebRoleInfo(
                 signIn, exposure, gapMillis, policy, traffic);
     }
 
+    /** Its endpoints, each as a role of its name. They tell only names and routes, because this role serves their requests. */
+    public Stream<WebRoleInfo> endpoints() {
+        NetworkOptions network = exposure.options();
+        return network.endpointNames().stream().map(name -> new WebRoleInfo(
+                deployment, name, network.routesOf(name), problem, staged, roleGenerations)
+                .withExposure(new Exposure(exposure.project(), exposure.http(), network.withEndpointsOf(NetworkOptions.NONE))));
+    }
+
+    /** All that has addresses: the role, and then its {@link #endpoints}. */
+    public Stream<WebRoleInfo> andEndpoints() {
+        return Stream.concat(Stream.of(this), endpoints());
+    }
+
     private String site() {
         return staged ? STAGING_PREFIX + deployment : deployment;
     }
@@ -119,7 +134,7 @@ public record WebRoleInfo(
     }
 
     /**
-     * All that it takes, each with a host name; the default names first.
+     * All that its own port takes, each with a host name; the default names first.
      *
      * @param cloudDomain empty if the cloud has none
      */

@@ -42,6 +42,7 @@ class RoleKeyTableTest {
             Map.entry("required-settings", "[A]"), Map.entry("routes", "[/api]"), Map.entry("schedule", "\"@daily\""),
             Map.entry("blobs", "pictures"), Map.entry("http", "[Get]"), Map.entry("ports", "{ ssh = 22 }"),
             Map.entry("publish", "{ ssh = 2222 }"), Map.entry("response-headers", "{ A = b }"),
+            Map.entry("endpoints", "{ ui.port = 81 }"),
             Map.entry("sign-in-exempt", "[/up]"), Map.entry("sign-in-origins", "[\"https://example.org\"]"),
             Map.entry("files", "{ \"/etc/app\" = conf }"), Map.entry("working-directory", "/app"),
             Map.entry("volumes", "{ data = on }"));

@@ -110,6 +110,7 @@ final class ServiceConfPage {
                     "See [addresses](applications/gateway.md#addresses), [health checks](applications/web-roles.md#health),\n"
                             + "[HTTP/2](applications/http2.md), [gRPC](applications/grpc.md) and"
                             + " [affinity](applications/gateway.md#affinity).", StoredSection.WEB),
+            new Group("Several HTTP ports", "endpoints", "See [endpoints](applications/gateway.md#several-http-ports)."),
             new Group("WARs and static sites", "war sessions site fallback", "A [WAR](applications/run-a-war.md) or a"
                     + " [site](applications/static-site.md) takes the place of `class` and `command`."),
             new Group("Rules of the gateway", "", "See [Redirects, limits and pages](applications/gateway-rules.md). Timeouts and"
