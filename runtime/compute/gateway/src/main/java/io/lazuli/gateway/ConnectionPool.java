@@ -1,6 +1,5 @@
 package io.lazuli.gateway;
 
-import io.lazuli.gateway.routing.Upstream;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -10,36 +9,36 @@ import java.util.Map;
 final class ConnectionPool {
 
     /** The JDK's server closes idle connections above 200 without notice, which fails a POST that is sent on one. */
-    private static final int MAX_IDLE_PER_UPSTREAM = 64;
+    private static final int MAX_IDLE_PER_TARGET = 64;
 
     /** The most recently used is last and is taken first, so that spare connections expire. */
-    private final Map<Upstream, Deque<UpstreamConnection>> idle = new HashMap<>();
+    private final Map<UpstreamTarget, Deque<UpstreamConnection>> idle = new HashMap<>();
 
     /** Null if none is kept. */
-    UpstreamConnection take(Upstream upstream, long nowNanos) {
-        Deque<UpstreamConnection> kept = idle.get(upstream);
+    UpstreamConnection take(UpstreamTarget target, long nowNanos) {
+        Deque<UpstreamConnection> kept = idle.get(target);
         while (kept != null && !kept.isEmpty()) {
             UpstreamConnection connection = kept.removeLast();
-            if (!closeIfUnusable(upstream, connection, nowNanos)) {
+            if (!closeIfUnusable(target, connection, nowNanos)) {
                 return connection;
             }
         }
         return null;
     }
 
-    void keep(Upstream upstream, UpstreamConnection connection, long untilNanos, long nowNanos) {
+    void keep(UpstreamTarget target, UpstreamConnection connection, long untilNanos, long nowNanos) {
         connection.rest(untilNanos);
-        if (!closeIfUnusable(upstream, connection, nowNanos)) {
-            Deque<UpstreamConnection> kept = idle.computeIfAbsent(upstream, first -> new ArrayDeque<>());
+        if (!closeIfUnusable(target, connection, nowNanos)) {
+            Deque<UpstreamConnection> kept = idle.computeIfAbsent(target, first -> new ArrayDeque<>());
             kept.addLast(connection);
-            if (kept.size() > MAX_IDLE_PER_UPSTREAM) {
+            if (kept.size() > MAX_IDLE_PER_TARGET) {
                 kept.removeFirst().close();
             }
         }
     }
 
     void closeExpired(long nowNanos) {
-        idle.forEach((upstream, kept) -> kept.removeIf(connection -> closeIfUnusable(upstream, connection, nowNanos)));
+        idle.forEach((target, kept) -> kept.removeIf(connection -> closeIfUnusable(target, connection, nowNanos)));
         idle.values().removeIf(Deque::isEmpty);
     }
 
@@ -47,8 +46,8 @@ final class ConnectionPool {
         return idle.isEmpty();
     }
 
-    private static boolean closeIfUnusable(Upstream upstream, UpstreamConnection connection, long nowNanos) {
-        boolean unusable = !upstream.ready() || !connection.usable(nowNanos);
+    private static boolean closeIfUnusable(UpstreamTarget target, UpstreamConnection connection, long nowNanos) {
+        boolean unusable = !target.upstream().ready() || !connection.usable(nowNanos);
         if (unusable) {
             connection.close();
         }

@@ -6,6 +6,7 @@ import io.lazuli.net.relay.LinkPool;
 import io.lazuli.net.relay.LinkTarget;
 import io.lazuli.net.relay.RelayCall;
 import io.lazuli.net.relay.SandboxConnector;
+import io.lazuli.net.relay.SandboxName;
 import io.lazuli.net.relay.StreamEnd;
 import io.lazuli.net.tls.NodeTls;
 import io.lazuli.spec.web.WebInstance;
@@ -31,6 +32,7 @@ import java.util.function.Consumer;
 /** Makes the connections of one event loop to instances: directly, into a sandbox, or through the relay of their node. */
 final class InstanceDialer {
 
+    private static final int NO_PORT = 0;
     private static final int MIN_READ_BYTES = 2 * 1024;
     private static final int FIRST_READ_BYTES = 16 * 1024;
     private static final int MAX_READ_BYTES = 128 * 1024;
@@ -71,7 +73,19 @@ final class InstanceDialer {
      *     instance is read before
      */
     void connect(WebInstance instance, int port, Consumer<Channel> attach, Runnable ended) {
-        Future<?> attempt = begin(instance, port, attach);
+        whenEnded(begin(instance, instance.key().deployment(), port, attach), ended);
+    }
+
+    /** The same for HTTP. An instance that lacks the endpoint refuses the connection. */
+    void connect(UpstreamTarget target, Consumer<Channel> attach, Runnable ended) {
+        WebInstance instance = target.upstream().listed();
+        int endpointPort = target.endpoint().isEmpty() ? SandboxName.MAIN_PORT
+                : instance.exposure().options().endpoints().getOrDefault(target.endpoint(), NO_PORT);
+        whenEnded(begin(instance, new SandboxName(instance.key().deployment(), endpointPort).text(), instance.port(), attach),
+                ended);
+    }
+
+    private void whenEnded(Future<?> attempt, Runnable ended) {
         if (attempt.isDone()) {
             // If no socket could be made, a listener would be called on another thread.
             eventLoop.execute(ended);
@@ -80,22 +94,22 @@ final class InstanceDialer {
         }
     }
 
-    private Future<?> begin(WebInstance instance, int port, Consumer<Channel> attach) {
+    private Future<?> begin(WebInstance instance, String sandbox, int port, Consumer<Channel> attach) {
         boolean local = instance.host().equals(relays.map(GatewaySettings.Relays::own).orElse(shared.location.host()));
         boolean ownNetwork = instance.exposure().hasOwnNetwork();
         if (relays.isPresent() && !local) {
-            return overLink(instance, port, attach);
+            return overLink(instance, sandbox, port, attach);
         }
         if (instance.relay().isPresent() && !instance.relay().node().equals(shared.location.node())) {
             HostPort relay = HostPort.parse(instance.relay().address());
-            return through(relay, RelayCall.plain(
-                    instance.relay().key(), relay, instance.key().deployment(), instance.port(), port, timeoutNanos), attach);
+            return through(relay, RelayCall.plain(instance.relay().key(), relay, sandbox, instance.port(), port, timeoutNanos),
+                    attach);
         }
         if (!ownNetwork) {
             return dial(relays.isPresent() ? LoopbackPort.HOST : instance.host(), port, attach);
         }
         Future<Channel> connected = (local ? shared.sandboxes : SandboxConnector.NONE)
-                .connect(eventLoop, instance.key().deployment(), instance.port(), port);
+                .connect(eventLoop, sandbox, instance.port(), port);
         return connected.addListener(done -> {
             if (connected.isSuccess() && connected.getNow().isActive()) {
                 connected.getNow().config().setAutoRead(true).setOptions(OPTIONS);
@@ -118,13 +132,12 @@ final class InstanceDialer {
         });
     }
 
-    private Future<?> overLink(WebInstance instance, int port, Consumer<Channel> attach) {
-        String sandbox = instance.exposure().hasOwnNetwork() ? instance.key().deployment() : "";
+    private Future<?> overLink(WebInstance instance, String sandbox, int port, Consumer<Channel> attach) {
         Promise<Void> ended = eventLoop.newPromise();
-        LinkTarget target = new LinkTarget(instance.port(), sandbox, port);
+        LinkTarget target = new LinkTarget(instance.port(), instance.exposure().hasOwnNetwork() ? sandbox : "", port);
         linksTo(instance.host(), target.isTcp()).connect(target, attach).addListener(outcome -> {
             if (outcome.getNow() == LinkPool.Outcome.DECLINED) {
-                withHandshake(instance, port, attach).addListener(done -> ended.setSuccess(null));
+                withHandshake(instance, sandbox, port, attach).addListener(done -> ended.setSuccess(null));
             } else {
                 ended.setSuccess(null);
             }
@@ -133,11 +146,11 @@ final class InstanceDialer {
     }
 
     /** For relays that take no link, or none for TCP ports. */
-    private Future<?> withHandshake(WebInstance instance, int port, Consumer<Channel> attach) {
+    private Future<?> withHandshake(WebInstance instance, String sandbox, int port, Consumer<Channel> attach) {
         NodeTls tls = relays.orElseThrow().tls();
         HostPort relay = HostPort.parse(instance.host());
         return through(relay, instance.exposure().hasOwnNetwork()
-                ? RelayCall.toSandbox(tls, relay, instance.key().deployment(), instance.port(), port, timeoutNanos)
+                ? RelayCall.toSandbox(tls, relay, sandbox, instance.port(), port, timeoutNanos)
                 : new RelayCall(tls, relay, port, timeoutNanos), attach);
     }
 

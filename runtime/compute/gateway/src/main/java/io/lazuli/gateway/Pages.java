@@ -133,7 +133,7 @@ final class Pages {
     private String deployed(RouteTable table, RequestTarget target) {
         String port = target.port().isEmpty() ? "" : ":" + target.port();
         List<String> lines = new ArrayList<>();
-        for (WebRoleInfo role : table.roles()) {
+        for (WebRoleInfo role : table.roles().stream().flatMap(WebRoleInfo::andEndpoints).toList()) {
             for (Route route : role.allRoutes(location.cloudDomain())) {
                 lines.add(role.deployment() + "/" + role.role() + "  " + security.mode().scheme() + "://" + route.host() + port
                         + route.pathPrefix());

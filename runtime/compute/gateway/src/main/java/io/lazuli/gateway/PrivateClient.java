@@ -29,6 +29,7 @@ record PrivateClient(String project, PrivateGateway.Caller caller,
 
     /** For a private name. Null if its role is gone. */
     RouteTable.Match match(RouteTable table) {
-        return role.orElseThrow().apply(table).map(found -> new RouteTable.Match(found, "", Route.ALL_PATHS)).orElse(null);
+        return role.orElseThrow().apply(table).map(found -> new RouteTable.Match(found, "", Route.ALL_PATHS, ""))
+                .orElse(null);
     }
 }

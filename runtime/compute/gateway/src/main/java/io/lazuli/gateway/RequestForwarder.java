@@ -132,6 +132,10 @@ final class RequestForwarder {
         return upstream;
     }
 
+    private UpstreamTarget target() {
+        return new UpstreamTarget(upstream, match.endpoint());
+    }
+
     /** With a pooled connection, this calls {@link Listener#connected} before it returns. */
     void connect(long nowNanos) {
         connectionWasKept = upstream.listed().protocol().isHttp2() && !request.webSocket() ? takeStream(nowNanos)
@@ -143,14 +147,14 @@ final class RequestForwarder {
 
     /** This and the next method return whether the request can be sent at once. */
     private boolean takeStream(long nowNanos) {
-        UpstreamSession session = loop.sessionPool.sessionTo(upstream, nowNanos);
+        UpstreamSession session = loop.sessionPool.sessionTo(target(), nowNanos);
         transport = session.newStream(this);
         return session.isOpen();
     }
 
     private boolean takeConnection(long nowNanos) {
         // Kept connections may have died together with the one that failed.
-        UpstreamConnection kept = attempts.sends() == 0 ? loop.pool.take(upstream, nowNanos) : null;
+        UpstreamConnection kept = attempts.sends() == 0 ? loop.pool.take(target(), nowNanos) : null;
         if (kept != null) {
             transport = kept;
             kept.serve(this);
@@ -158,8 +162,8 @@ final class RequestForwarder {
         }
         UpstreamConnection created = new UpstreamConnection(loop.encoder);
         transport = created;
-        WebInstance instance = upstream.listed();
-        Runnable dial = () -> loop.dialer.connect(instance, instance.port(), created::attach, () -> connectEnded(created));
+        UpstreamTarget target = target();
+        Runnable dial = () -> loop.dialer.connect(target, created::attach, () -> connectEnded(created));
         if (client instanceof ClientStream stream) {
             turn = loop.dialPacer.enter(stream.clientChannel(), dial);
         } else {
@@ -333,7 +337,7 @@ final class RequestForwarder {
             long nowNanos = loop.nowNanos();
             // After a pause the instance may have finished long ago, and its idle time runs since then.
             long idleSinceNanos = answerWasPaused ? startNanos : nowNanos;
-            loop.pool.keep(upstream, connection, idleSinceNanos + answer.upstreamIdleNanos(), nowNanos);
+            loop.pool.keep(target(), connection, idleSinceNanos + answer.upstreamIdleNanos(), nowNanos);
             transport = null;
         }
     }

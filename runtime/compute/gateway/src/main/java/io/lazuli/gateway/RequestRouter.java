@@ -74,8 +74,8 @@ final class RequestRouter {
             return null;
         }
         forwarded.addTo(request, secure, match.strippedPrefix(), requestId);
-        return new Exchange(loop, client,
-                new RoutedRequest(request, requestId, match, access, https, forwarded.isLocal(), isInternal(match, access)));
+        return new Exchange(loop, client, new RoutedRequest(
+                request, requestId, match, access.to(match.endpoint()), https, forwarded.isLocal(), isInternal(match, access)));
     }
 
     /**

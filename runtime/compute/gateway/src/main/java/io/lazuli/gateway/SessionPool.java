@@ -1,6 +1,5 @@
 package io.lazuli.gateway;
 
-import io.lazuli.gateway.routing.Upstream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,22 +10,22 @@ final class SessionPool {
 
     private final ProxyLoop loop;
     /** The oldest is filled first, so that spare connections expire. */
-    private final Map<Upstream, List<UpstreamSession>> sessions = new HashMap<>();
+    private final Map<UpstreamTarget, List<UpstreamSession>> sessions = new HashMap<>();
 
     SessionPool(ProxyLoop loop) {
         this.loop = loop;
     }
 
     /** Returns a connection that takes one more stream. It may still be connecting. */
-    UpstreamSession sessionTo(Upstream upstream, long nowNanos) {
-        List<UpstreamSession> known = sessions.computeIfAbsent(upstream, first -> new ArrayList<>());
+    UpstreamSession sessionTo(UpstreamTarget target, long nowNanos) {
+        List<UpstreamSession> known = sessions.computeIfAbsent(target, first -> new ArrayList<>());
         for (UpstreamSession session : known) {
             if (session.takesStream(nowNanos)) {
                 return session;
             }
         }
         UpstreamSession created = new UpstreamSession(
-                loop, upstream, known.isEmpty() ? UpstreamSession.MAX_STREAMS : known.getFirst().maxStreams());
+                loop, target, known.isEmpty() ? UpstreamSession.MAX_STREAMS : known.getFirst().maxStreams());
         known.add(created);
         created.dial();
         return created;

@@ -2,7 +2,6 @@ package io.lazuli.gateway;
 
 import io.lazuli.gateway.http.AnswerDecoder;
 import io.lazuli.gateway.http2.Http2Session;
-import io.lazuli.gateway.routing.Upstream;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -33,7 +32,7 @@ final class UpstreamSession extends Http2Session {
     private enum State { CONNECTING, OPEN, RETIRED, CLOSED }
 
     private final ProxyLoop loop;
-    private final Upstream upstream;
+    private final UpstreamTarget target;
     private final Set<UpstreamStream> streams = new LinkedHashSet<>();
     private final long dialedAtNanos;
     private State state = State.CONNECTING;
@@ -45,18 +44,18 @@ final class UpstreamSession extends Http2Session {
     private long resetAtNanos;
 
     /** @param expectedMaxStreams holds until the instance names its limit */
-    UpstreamSession(ProxyLoop loop, Upstream upstream, int expectedMaxStreams) {
+    UpstreamSession(ProxyLoop loop, UpstreamTarget target, int expectedMaxStreams) {
         super(false, new Http2Settings().pushEnabled(false).initialWindowSize(STREAM_WINDOW_BYTES)
                 .maxHeaderListSize(AnswerDecoder.MAX_HEAD_BYTES));
         this.loop = loop;
-        this.upstream = upstream;
+        this.target = target;
         maxStreams = expectedMaxStreams;
         dialedAtNanos = loop.nowNanos();
         usedAtNanos = dialedAtNanos;
     }
 
     void dial() {
-        loop.dialer.connect(upstream.listed(), upstream.id().port(), this::attach, this::dialEnded);
+        loop.dialer.connect(target, this::attach, this::dialEnded);
     }
 
     private void attach(Channel created) {
@@ -145,7 +144,7 @@ final class UpstreamSession extends Http2Session {
     }
 
     void review(long nowNanos) {
-        if (!upstream.ready()) {
+        if (!target.upstream().ready()) {
             retire();
         }
         if (state == State.CONNECTING && nowNanos - dialedAtNanos >= loop.times.silenceNanos()) {
@@ -196,7 +195,7 @@ final class UpstreamSession extends Http2Session {
             if (context.pipeline().context(handler()) != null) {
                 context.fireExceptionCaught(cause);
             } else {
-                LOG.debug("Cannot connect to {}: {}", upstream.name(), cause.toString());
+                LOG.debug("Cannot connect to {}: {}", target.upstream().name(), cause.toString());
                 context.close();
             }
         }

@@ -1,6 +1,7 @@
 package io.lazuli.gateway;
 
 import io.lazuli.net.relay.SandboxConnector;
+import io.lazuli.net.relay.SandboxName;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -27,12 +28,16 @@ final class FakeSandboxes implements SandboxConnector {
     }
 
     void serve(int instancePort, int port, int serverPort) {
-        servers.put(List.of(instancePort, port), serverPort);
+        servers.put(List.of(instancePort, port, SandboxName.MAIN_PORT), serverPort);
+    }
+
+    void serveEndpoint(int instancePort, int endpointPort, int serverPort) {
+        servers.put(List.of(instancePort, instancePort, endpointPort), serverPort);
     }
 
     @Override
     public Future<Channel> connect(EventLoop loop, String deployment, int instancePort, int port) {
-        Integer serverPort = servers.get(List.of(instancePort, port));
+        Integer serverPort = servers.get(List.of(instancePort, port, SandboxName.parse(deployment).endpointPort()));
         if (serverPort == null) {
             return NONE.connect(loop, deployment, instancePort, port);
         }

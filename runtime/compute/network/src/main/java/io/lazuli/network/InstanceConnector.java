@@ -3,6 +3,7 @@ package io.lazuli.network;
 import io.lazuli.kernel.AddressRange;
 import io.lazuli.kernel.Failures;
 import io.lazuli.net.relay.SandboxConnector;
+import io.lazuli.net.relay.SandboxName;
 import io.lazuli.network.rules.AddressPlan;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
@@ -44,8 +45,9 @@ final class InstanceConnector implements SandboxConnector {
     @Override
     public Future<Channel> connect(EventLoop loop, String deployment, int instancePort, int port) {
         SandboxLink link = byInstancePort.get(instancePort);
-        return connectFrom(plan.caller(), link != null && link.caller.deployment().equals(deployment) ? link : null, loop,
-                instancePort, port, CONNECT_TIMEOUT_MILLIS);
+        SandboxName name = SandboxName.parse(deployment);
+        return connectFrom(plan.caller(), link != null && link.caller.deployment().equals(name.deployment()) ? link : null, loop,
+                instancePort, port, name.endpointPort(), CONNECT_TIMEOUT_MILLIS);
     }
 
     /** The same for a relay without TLS, which must not lead into the network of a project. */
@@ -58,25 +60,36 @@ final class InstanceConnector implements SandboxConnector {
 
     /** The same for a health check. */
     Future<Channel> probe(EventLoop loop, int instancePort, int port, int timeoutMillis) {
-        return connectFrom(plan.probe(), byInstancePort.get(instancePort), loop, instancePort, port, timeoutMillis);
+        return connectFrom(plan.probe(), byInstancePort.get(instancePort), loop, instancePort, port, SandboxName.MAIN_PORT,
+                timeoutMillis);
     }
 
     private Future<Channel> connectFrom(
-            InetAddress source, SandboxLink link, EventLoop loop, int instancePort, int port, int timeoutMillis) {
-        if (link == null || (port != instancePort && !link.declares(port) && !link.options.image().anyPort())) {
+            InetAddress source, SandboxLink link, EventLoop loop, int instancePort, int port, int endpointPort,
+            int timeoutMillis) {
+        if (link == null || !offers(link, instancePort, port, endpointPort)) {
             return loop.newFailedFuture(new ConnectException("no such instance runs on this node"));
         }
         Promise<Channel> result = loop.newPromise();
         Future<?> timeout = loop.schedule(() -> result.tryFailure(new SocketTimeoutException("connect timed out")),
                 timeoutMillis, TimeUnit.MILLISECONDS);
         result.addListener(done -> timeout.cancel(false));
-        if (port == instancePort && !link.options.hasImage()) {
+        if (endpointPort != SandboxName.MAIN_PORT) {
+            new Attempt(link, loop, source, endpointPort, result).at(List.of(plan.sandbox(link.number), LOOPBACK));
+        } else if (port == instancePort && !link.options.hasImage()) {
             new Attempt(link, loop, LOOPBACK, port, result).at(List.of(LOOPBACK));
         } else {
             int inside = port == instancePort ? link.options.image().webPort() : port == OWN_NUMBER ? instancePort : port;
             new Attempt(link, loop, source, inside, result).at(addressesOf(link, inside));
         }
         return result;
+    }
+
+    private static boolean offers(SandboxLink link, int instancePort, int port, int endpointPort) {
+        if (endpointPort != SandboxName.MAIN_PORT) {
+            return port == instancePort && link.options.network().endpoints().containsValue(endpointPort);
+        }
+        return port == instancePort || link.declares(port) || link.options.image().anyPort();
     }
 
     /** A server may listen only on $HOST, which is loopback. An image relies on the privacy of its other ports there. */

@@ -217,6 +217,17 @@ class SandboxRouterTest {
     }
 
     @Test
+    void onlyTheEndpointsOfAnImageAreReachedByItsName() throws Exception {
+        SandboxLink link = openImage(new NetworkOptions(Map.of(), List.of(), false, List.of(), Map.of("ui", 9001), Map.of()));
+        listen(link, "127.0.0.1:9001", "0.0.0.0:9002");
+
+        assertEquals(router.plan.caller().getHostAddress(), seenBy("of-a:9001", INSTANCE_PORT));
+        assertThrows(IOException.class, () -> seenBy("of-a:9002", INSTANCE_PORT));
+        assertThrows(IOException.class, () -> seenBy("of-b:9001", INSTANCE_PORT));
+        assertThrows(IOException.class, () -> seenBy(9001));
+    }
+
+    @Test
     @Needs(Prerequisite.BUSYBOX)
     void anImageFindsAnAliasAlsoAtTheAddressOfDockersNameServer() throws Exception {
         SandboxLink link = openImage();
@@ -257,10 +268,15 @@ class SandboxRouterTest {
     }
 
     private SandboxLink openImage() throws IOException {
+        return openImage(NetworkOptions.NONE);
+    }
+
+    private SandboxLink openImage(NetworkOptions network) throws IOException {
         ImageOptions image = new ImageOptions("shop", "sha256:0", Map.of(), service.getLocalPort(), ImageProcess.OF_IMAGE,
                 ImageHealth.OF_IMAGE, Map.of(), true, List.of(), List.of());
         InstanceSpec spec = new InstanceSpec(InstanceKey.parse("of-a/web/0"), 1, "", RoleKind.WEB, "", Isolation.PROCESS,
-                Map.of(), 1, 1, RoleOptions.NONE.withImage(image)).withTenancy(new Tenancy("a", "", false));
+                Map.of(), 1, 1, RoleOptions.NONE.withImage(image).withNetwork(network))
+                .withTenancy(new Tenancy("a", "", false));
         SandboxLink link = router.open(LinkSpec.of(spec, Set.of(HostPort.parse(serviceAddress))), this::reach);
         link.serve(INSTANCE_PORT);
         return link;
@@ -271,8 +287,12 @@ class SandboxRouterTest {
     }
 
     private String seenBy(int port) throws Exception {
+        return seenBy("of-a", port);
+    }
+
+    private String seenBy(String sandbox, int port) throws Exception {
         try (Socket socket = ProbeSocket.open(router.loops.next(),
-                loop -> node.connector().connect(loop, "of-a", INSTANCE_PORT, port), 60_000)) {
+                loop -> node.connector().connect(loop, sandbox, INSTANCE_PORT, port), 60_000)) {
             socket.setSoTimeout(60_000);
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }

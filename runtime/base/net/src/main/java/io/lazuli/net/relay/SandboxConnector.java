@@ -19,7 +19,7 @@ public interface SandboxConnector {
      * Connects to an instance. Only HTTP to code that is no image comes from the sandbox's loopback.
      *
      * @param loop of the epoll transport; listeners of the result run on it
-     * @param deployment of the instance. An outdated port so never leads to another deployment's code
+     * @param deployment of the instance, as a {@link SandboxName}. An outdated port so never leads to another deployment's code
      * @param instancePort the port under which the node lists the instance
      * @param port {@code instancePort} for its HTTP, or a TCP port that it offers
      * @return a connected channel without handlers that does not read yet. It fails with an {@link IOException} if there

@@ -239,7 +239,8 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
 
     /** The names change with the members of the cluster. */
     private void protectCloudNames() {
-        if (reports.catalog().roles().stream().anyMatch(role -> role.routes().stream().anyMatch(Route::isWildcard))) {
+        if (reports.catalog().roles().stream().flatMap(WebRoleInfo::andEndpoints)
+                .anyMatch(role -> role.routes().stream().anyMatch(Route::isWildcard))) {
             gateway.setCloudNames(CloudNames.of(getContext().getSystem()));
         }
     }

@@ -24,7 +24,7 @@ public final class CanonicalHost {
             return Optional.empty();
         }
         RouteTable.Match there = table.match(canonical, target.path());
-        if (there == null || !there.role().info().equals(role)) {
+        if (there == null || !there.role().info().equals(role) || !there.endpoint().equals(match.endpoint())) {
             return Optional.empty();
         }
         String location = (https ? "https://" : "http://") + canonical + (target.port().isEmpty() ? "" : ":" + target.port())

@@ -16,9 +16,21 @@ import java.util.function.Supplier;
  * @param byTunnel whether it comes through {@code lazuli connect}
  * @param index of the only instance that it reaches
  * @param client gives its address, or none if a trusted proxy has named no valid one
+ * @param endpoint that an instance must have, since the versions of a role can differ; empty for the role's own port
  */
 public record Access(
-        String project, boolean byPrivateName, boolean byTunnel, OptionalInt index, Supplier<Optional<InetAddress>> client) {
+        String project, boolean byPrivateName, boolean byTunnel, OptionalInt index, Supplier<Optional<InetAddress>> client,
+        String endpoint) {
+
+    public Access(
+            String project, boolean byPrivateName, boolean byTunnel, OptionalInt index, Supplier<Optional<InetAddress>> client) {
+        this(project, byPrivateName, byTunnel, index, client, "");
+    }
+
+    /** The same sender, with a request that a route has led to this endpoint. */
+    public Access to(String other) {
+        return other.equals(endpoint) ? this : new Access(project, byPrivateName, byTunnel, index, client, other);
+    }
 
     /** Whether the sender may learn that the role exists. */
     public boolean sees(Exposure exposure) {
@@ -32,12 +44,13 @@ public record Access(
     }
 
     public boolean reaches(WebInstance instance, RouteTable table) {
-        return (index.isEmpty() || index.getAsInt() == instance.key().index()) && reaches(instance.exposure(), table);
+        return (index.isEmpty() || index.getAsInt() == instance.key().index()) && reaches(instance.exposure(), table)
+                && (endpoint.isEmpty() || instance.exposure().options().endpoints().containsKey(endpoint));
     }
 
     /** The role with the instances that the sender reaches. */
     public ServedRole narrow(ServedRole role, RouteTable table) {
-        if (role.open() && !byPrivateName) {
+        if (role.open() && !byPrivateName && endpoint.isEmpty()) {
             return role;
         }
         boolean reachesRole = reaches(role.info().exposure(), table);

@@ -44,8 +44,9 @@ public final class RouteTable {
     /**
      * @param strippedPrefix the start of the path that the role does not get; mostly empty
      * @param routePrefix of the route that takes the request
+     * @param endpoint of the role that has this route; empty for the role's own port
      */
-    public record Match(ServedRole role, String strippedPrefix, String routePrefix) {}
+    public record Match(ServedRole role, String strippedPrefix, String routePrefix, String endpoint) {}
 
     /** A public port, and the role that has it. */
     public record Published(WebRoleInfo role, PublicPort port) {}
@@ -64,6 +65,8 @@ public final class RouteTable {
     /** Also those that lead nowhere now. It is filled only if a wildcard has the cloud's domain. */
     private final Set<String> defaultNames = new HashSet<>();
     private final Map<String, ServedRole> roles = new TreeMap<>();
+    /** By the same names as the roles. */
+    private final Map<String, ServedRole> rolesByEndpoint = new HashMap<>();
     /** How staged instances name their deployment below {@link RoleNetwork#ROLES_PATH}. */
     private final Set<String> stagedCallers = new HashSet<>();
     /** Longest prefix first; equal ones in the order in which their roles were listed. */
@@ -158,15 +161,23 @@ public final class RouteTable {
     }
 
     private void addRoutes(ServedRole role) {
-        for (Route route : role.info().allRoutes(cloudDomain)) {
+        addRoutes(role.info(), role, "");
+        role.info().endpoints().forEach(endpoint -> {
+            rolesByEndpoint.putIfAbsent(name(endpoint), role);
+            addRoutes(endpoint, role, endpoint.role());
+        });
+    }
+
+    private void addRoutes(WebRoleInfo addressed, ServedRole role, String endpoint) {
+        for (Route route : addressed.allRoutes(cloudDomain)) {
             entriesByHost.computeIfAbsent(route.host().toLowerCase(Locale.ROOT), host -> new ArrayList<>())
-                    .add(new Entry(route.pathPrefix(), new Match(role, "", route.pathPrefix())));
+                    .add(new Entry(route.pathPrefix(), new Match(role, "", route.pathPrefix(), endpoint)));
         }
     }
 
     private void reserveDefaultNames(List<WebRoleInfo> infos) {
         if (entriesByHost.containsKey("*." + cloudDomain)) {
-            infos.stream().flatMap(info -> Stream.of(info.role(), RoleSpec.MAIN_ROLE)
+            infos.stream().flatMap(WebRoleInfo::andEndpoints).flatMap(info -> Stream.of(info.role(), RoleSpec.MAIN_ROLE)
                             .map(role -> new WebRoleInfo(info.deployment(), role, List.of(), "")))
                     .flatMap(info -> Stream.of(info, info.asStaged()))
                     .forEach(info -> defaultNames.add(info.label() + "." + cloudDomain));
@@ -212,8 +223,11 @@ public final class RouteTable {
             return null;
         }
         String deployment = segments[0].split(RoleNetwork.CALLER_MARK, 2)[0];
-        ServedRole role = roles.get(name(deployment, segments[1]) + (stagedCallers.contains(segments[0]) ? STAGED : ""));
-        return role == null ? null : new Match(role, RoleNetwork.ROLES_PATH + name(segments[0], segments[1]), Route.ALL_PATHS);
+        String name = name(deployment, segments[1]) + (stagedCallers.contains(segments[0]) ? STAGED : "");
+        ServedRole named = roles.get(name);
+        ServedRole role = named != null ? named : rolesByEndpoint.get(name);
+        return role == null ? null : new Match(role, RoleNetwork.ROLES_PATH + name(segments[0], segments[1]), Route.ALL_PATHS,
+                named != null ? "" : segments[1]);
     }
 
     /** Whether the gateway serves its own paths under this host. No route has an IPv6 address. */
