@@ -157,7 +157,8 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
                 .max(Comparator.comparingInt(RoleFeature::level)).orElseThrow();
     }
 
-    static void checkRoutes(List<WebRoleInfo> webRoles, Set<String> routedRoles) {
+    static void checkRoutes(List<WebRoleInfo> roles, Set<String> routedRoles) {
+        List<WebRoleInfo> webRoles = roles.stream().flatMap(WebRoleInfo::andEndpoints).toList();
         for (String routed : routedRoles) {
             if (webRoles.stream().noneMatch(role -> role.role().equals(routed) && !role.entities() && role.exposure().http())) {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the package has no web role '" + routed + "' to route to");

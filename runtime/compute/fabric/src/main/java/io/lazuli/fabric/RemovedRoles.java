@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Names the roles that an update removes, each with the {@code lazuli set} that gives it its overrides again. Pure. */
 final class RemovedRoles {
@@ -43,15 +44,24 @@ final class RemovedRoles {
     }
 
     /**
-     * One warning for each role that only {@code before} has. Its command stands on a line of its own, at the end.
+     * One warning for each role or endpoint that only {@code before} has. Its command stands on a line of its own, at the end.
      *
      * @param overrides of the version before
      */
     static List<String> warnings(String deployment, List<RoleSpec> before, Overrides overrides, List<RoleSpec> after) {
-        return before.stream().filter(role -> after.stream().noneMatch(next -> next.name().equals(role.name())))
-                .map(role -> new RemovedRoles(role.name(), role.kind(),
-                        overrides.filter((owner, key) -> owner.equals(role.name()))).warning(deployment, role.name()))
-                .toList();
+        Stream<String> ofRoles = before.stream().filter(role -> after.stream().noneMatch(next -> next.name().equals(role.name())))
+                .map(role -> of(role.name(), role.kind(), overrides).warning(deployment, "role", role.name()));
+        List<String> kept = Stream.concat(after.stream().map(RoleSpec::name), endpoints(after)).toList();
+        return Stream.concat(ofRoles, endpoints(before).filter(name -> !kept.contains(name))
+                .map(name -> of(name, RoleKind.WEB, overrides).warning(deployment, "endpoint", name))).toList();
+    }
+
+    private static RemovedRoles of(String name, RoleKind kind, Overrides all) {
+        return new RemovedRoles(name, kind, all.filter((owner, key) -> owner.equals(name)));
+    }
+
+    private static Stream<String> endpoints(List<RoleSpec> roles) {
+        return roles.stream().flatMap(role -> role.options().network().endpointNames().stream());
     }
 
     private void add(String flag, String key, String value, boolean secret) {
@@ -62,8 +72,8 @@ final class RemovedRoles {
         }
     }
 
-    private String warning(String deployment, String role) {
-        String text = "this update removes the role '" + role + "'";
+    private String warning(String deployment, String noun, String name) {
+        String text = "this update removes the " + noun + " '" + name + "'";
         if (arguments.isEmpty() && withheld.isEmpty()) {
             return text;
         }
@@ -71,7 +81,7 @@ final class RemovedRoles {
         if (!withheld.isEmpty()) {
             text += " Those that look like secrets or cannot be printed are left out: " + String.join(", ", withheld) + ".";
         }
-        return arguments.isEmpty() ? text : text + " When the role is back, this command sets "
+        return arguments.isEmpty() ? text : text + " When the " + noun + " is back, this command sets "
                 + (withheld.isEmpty() ? "them" : "the others") + " again:\n  lazuli set " + deployment + " "
                 + String.join(" ", arguments);
     }

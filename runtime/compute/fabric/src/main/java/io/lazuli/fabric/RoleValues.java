@@ -39,7 +39,8 @@ final class RoleValues {
         Map<String, Integer> memoryMib = overrides.memoryMib();
         Map<String, List<Route>> routes = overrides.routes();
         return manifest.roles().stream().map(role -> {
-            RoleOptions options = role.options().withRoutes(routes.getOrDefault(role.name(), role.options().routes()));
+            RoleOptions options = role.options().withRoutes(routes.getOrDefault(role.name(), role.options().routes()))
+                    .withEndpointRoutes(name -> routes.getOrDefault(name, role.options().network().routesOf(name)));
             return new RoleSpec(
                     role.name(), role.kind(), role.roleClass(), role.isolation(),
                     memoryMib.getOrDefault(role.name(), role.memoryMib()), role.stopTimeoutMillis(), role.settings(),
@@ -73,6 +74,7 @@ final class RoleValues {
         Overrides next = withoutIdleBindings(earlier
                 .filter((role, property) -> !change.reset() && !unset.contains(Overrides.slot(Overrides.key(role, property))))
                 .filter((role, property) -> role.equals(Overrides.ALL_ROLES)
+                        || (property.equals(Overrides.ROUTES) && hasEndpoint(manifest, role))
                         || manifest.role(role).filter(found -> applies(property, found.kind())).isPresent())
                 .and(change.overrides()));
         long bytes = next.values().entrySet().stream()
@@ -82,6 +84,10 @@ final class RoleValues {
                     "the values set by hand have " + bytes + " bytes together, more than " + MAX_OVERRIDES_BYTES);
         }
         return next;
+    }
+
+    private static boolean hasEndpoint(PackageManifest manifest, String name) {
+        return manifest.roles().stream().anyMatch(role -> role.options().network().endpoints().containsKey(name));
     }
 
     /** {@code --database shop=shop} takes an earlier binding back, and leaves no key. */
@@ -168,6 +174,7 @@ final class RoleValues {
         }
         for (RoleSpec role : version.roles()) {
             RoleComparison.values(role).forEach((property, value) -> values.put(Overrides.key(role.name(), property), value));
+            values.putAll(Overrides.of(Map.of(), Map.of(), role.options().network().endpointRoutes(), Map.of()).values());
             if (role.scaleRule().isSet() && !version.overrides().counts().containsKey(role.name())) {
                 values.remove(Overrides.key(role.name(), Overrides.INSTANCES));
             }

@@ -27,8 +27,8 @@ final class TlsHosts {
             NetworkOptions network = role.options().network();
             List<PublicPort> published = network.published().stream().map(port -> port.tlsHost().isEmpty() ? port
                     : resolved(port, role.name(), hosts(role.name(), webRoles, cloudDomain))).toList();
-            return role.withNetwork(
-                    new NetworkOptions(network.ports(), published, network.isPrivate(), network.clientNetworks()));
+            return role.withNetwork(new NetworkOptions(network.ports(), published, network.isPrivate(), network.clientNetworks())
+                    .withEndpointsOf(network));
         }).toList();
     }
 
@@ -45,7 +45,7 @@ final class TlsHosts {
     /** Routes come before default names. Among both, those of the role itself come first, and then those of the main role. */
     private static List<String> hosts(String role, List<WebRoleInfo> webRoles, String cloudDomain) {
         List<WebRoleInfo> ordered = webRoles.stream().sorted(Comparator.comparing((WebRoleInfo web) -> !web.role().equals(role))
-                .thenComparing(web -> !web.role().equals(RoleSpec.MAIN_ROLE))).toList();
+                .thenComparing(web -> !web.role().equals(RoleSpec.MAIN_ROLE))).flatMap(WebRoleInfo::andEndpoints).toList();
         return Stream.concat(ordered.stream().map(WebRoleInfo::routes), ordered.stream().map(web -> web.allRoutes(cloudDomain)))
                 .flatMap(List::stream).filter(route -> !route.isWildcard())
                 .map(Route::host).filter(host -> !host.isEmpty()).distinct().toList();

@@ -3,6 +3,7 @@ package io.lazuli.api.fabric;
 import io.lazuli.api.Omittable;
 import io.lazuli.api.Resource;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A package with a name and numbers of instances. Only a stopped one has {@code stopped} and {@code missingSettings}.
@@ -29,12 +30,21 @@ public record Deployment(
      * @param ports null if it declares none
      * @param volumes that each of its instances has; null if there are none
      * @param databases the names of those that it gets; null if there are none
+     * @param routes of a web role beside its default names, as {@code service.conf} has them; null if there are none
+     * @param endpoints the further HTTP ports of its image; null if there are none
      */
     public record Role(
             String name, String kind, int instances, int ready, @Omittable List<String> urls, @Omittable String runs,
             @Omittable ScalingApi.Scaling scaling, @Omittable Blobs blobs, @Omittable String privateUrl,
             @Omittable List<DeclaredPort> ports, @Omittable List<DeclaredVolume> volumes, @Omittable Image image,
-            @Omittable List<String> databases) {
+            @Omittable List<String> databases, @Omittable List<String> routes, @Omittable List<Endpoint> endpoints) {
+
+        public Role(String name, String kind, int instances, int ready, List<String> urls, String runs,
+                ScalingApi.Scaling scaling, Blobs blobs, String privateUrl, List<DeclaredPort> ports,
+                List<DeclaredVolume> volumes, Image image, List<String> databases) {
+            this(name, kind, instances, ready, urls, runs, scaling, blobs, privateUrl, ports, volumes, image, databases, null,
+                    null);
+        }
 
         public Role(String name, String kind, int instances, int ready, List<String> urls, String runs,
                 ScalingApi.Scaling scaling, Blobs blobs) {
@@ -49,7 +59,20 @@ public record Deployment(
         public Role(String name, String kind, int instances, int ready, List<String> urls) {
             this(name, kind, instances, ready, urls, null, null);
         }
+
+        /** All that may have addresses: the role, and then each endpoint as a role of its name. */
+        public Stream<Role> andEndpoints() {
+            return Stream.concat(Stream.of(this), Stream.ofNullable(endpoints).flatMap(List::stream)
+                    .map(endpoint -> new Role(endpoint.name(), kind, instances, ready, endpoint.urls(), runs, scaling)));
+        }
     }
+
+    /**
+     * @param port on which the image listens inside
+     * @param routes beside its default names, as {@code service.conf} has them; may be empty
+     * @param urls where clients reach it, its default address first; empty if its role is private
+     */
+    public record Endpoint(String name, int port, List<String> routes, List<String> urls) {}
 
     /**
      * @param privateAddress where the role's project reaches it, such as {@code cache.shop.internal:6379}

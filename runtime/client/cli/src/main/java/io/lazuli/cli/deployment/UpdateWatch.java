@@ -78,7 +78,7 @@ public final class UpdateWatch {
     }
 
     static void printUrls(Console console, Deployment deployment) {
-        deployment.roles().stream().filter(role -> role.urls() != null)
+        deployment.roles().stream().flatMap(Deployment.Role::andEndpoints).filter(role -> role.urls() != null)
                 .forEach(role -> printUrls(console, role.name(), role.urls()));
         PortsText.of(deployment).forEach(console::print);
     }

@@ -13,9 +13,9 @@ final class Addresses {
 
     private Addresses() {}
 
-    /** The roles that have one, the main role first. */
+    /** The roles and endpoints that have one, the main role first. */
     static List<Deployment.Role> publicRoles(Deployment deployment) {
-        return deployment.roles().stream().filter(Addresses::isPublic)
+        return deployment.roles().stream().flatMap(Deployment.Role::andEndpoints).filter(Addresses::isPublic)
                 .sorted((one, other) -> Boolean.compare(isMain(other), isMain(one))).toList();
     }
 
@@ -26,8 +26,9 @@ final class Addresses {
      */
     static Deployment.Role choose(Deployment deployment, String named) {
         String name = deployment.name();
-        List<Deployment.Role> asked =
-                named == null ? deployment.roles() : List.of(DeploymentLookup.requireRole(deployment, named));
+        List<Deployment.Role> asked = named == null ? deployment.roles()
+                : List.of(publicRoles(deployment).stream().filter(role -> role.name().equals(named)).findAny()
+                        .orElseGet(() -> DeploymentLookup.requireRole(deployment, named)));
         List<Deployment.Role> found = publicRoles(deployment).stream().filter(asked::contains).toList();
         if (found.isEmpty()) {
             throw new CliException(name + (named == null ? "" : "/" + named) + " has no public web address"

@@ -16,6 +16,7 @@ import io.lazuli.spec.role.Route;
 import io.lazuli.spec.role.VolumeMount;
 import io.lazuli.spec.web.Exposure;
 import io.lazuli.spec.web.TrafficState;
+import io.lazuli.spec.web.WebRoleInfo;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -272,6 +273,11 @@ public interface FabricService {
 
         public RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes) {
             this(name, kind, instances, ready, routes, "");
+        }
+
+        /** What its addresses follow from. */
+        public WebRoleInfo webRole(String deployment) {
+            return new WebRoleInfo(deployment, name, routes, "").withExposure(exposure);
         }
 
         public RoleInfo(String name, RoleKind kind, int instances, int ready) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 final class RouteClaims {
 
-    /** Roles that listen, their own routes and their ports together. All of them have to fit into each assignment. */
+    /** Roles that listen, their endpoints, their routes and their ports together. All have to fit into each assignment. */
     static final int MAX_ROUTES = 2_000;
     /** So many client networks take the room of one route. */
     private static final int NETWORKS_PER_ROUTE = 8;
@@ -52,8 +52,9 @@ final class RouteClaims {
                     "a cloud can have " + MAX_ROUTES + " web roles and routes together; remove some first"));
         }
         Map<Route, WebRoleInfo> owners = new HashMap<>();
-        others.forEach(role -> role.allRoutes(cloudDomain).forEach(route -> owners.putIfAbsent(route, role)));
-        for (WebRoleInfo role : wanted) {
+        others.stream().flatMap(WebRoleInfo::andEndpoints)
+                .forEach(role -> role.allRoutes(cloudDomain).forEach(route -> owners.putIfAbsent(route, role)));
+        for (WebRoleInfo role : wanted.stream().flatMap(WebRoleInfo::andEndpoints).toList()) {
             for (Route route : role.allRoutes(cloudDomain)) {
                 WebRoleInfo owner = owners.putIfAbsent(route, role);
                 if (owner != null) {
@@ -91,8 +92,8 @@ final class RouteClaims {
         NetworkOptions network = role.exposure().options();
         int clientNetworks = network.clientNetworks().size()
                 + network.published().stream().mapToInt(port -> port.clientNetworks().size()).sum();
-        return 1 + role.routes().size() + network.ports().size() + clientNetworks / NETWORKS_PER_ROUTE
-                + textBytes(role.policy()) / POLICY_BYTES_PER_ROUTE;
+        return role.andEndpoints().mapToInt(each -> 1 + each.routes().size()).sum() + network.ports().size()
+                + clientNetworks / NETWORKS_PER_ROUTE + textBytes(role.policy()) / POLICY_BYTES_PER_ROUTE;
     }
 
     private static int textBytes(GatewayPolicy policy) {

@@ -22,7 +22,7 @@ final class Exposures {
 
     /**
      * During an update a role has the ports of both versions, and the limits of the old one. If the number of a port changes, the
-     * old number keeps the name, and the new one is listed as {@code NAME~NUMBER}.
+     * old number keeps the name, and the new one is listed as {@code NAME~NUMBER}. It has the endpoints of the old version.
      */
     static Exposure merged(Exposure old, Exposure next) {
         Map<String, Integer> ports = new HashMap<>(old.options().ports());
@@ -34,8 +34,8 @@ final class Exposures {
         NetworkOptions limits = (old.http() ? old : next).options();
         String project = (next.hasOwnNetwork() ? next : old).project();
         return new Exposure(project, old.http() || next.http(), new NetworkOptions(
-                ports, Stream.concat(kept.stream(), added).toList(), limits.isPrivate(), limits.clientNetworks()),
-                old.anyPort() || next.anyPort(),
+                ports, Stream.concat(kept.stream(), added).toList(), limits.isPrivate(), limits.clientNetworks())
+                .withEndpointsOf(limits), old.anyPort() || next.anyPort(),
                 Stream.concat(old.aliases().stream(), next.aliases().stream()).distinct().toList());
     }
 
@@ -50,8 +50,14 @@ final class Exposures {
                 .or(() -> strictest(production)).orElse(own);
         boolean keepsOwn = model.clientNetworks().isEmpty() || (staged.entities() && !own.clientNetworks().isEmpty());
         return new Exposure(staged.exposure().project(), true, new NetworkOptions(
-                own.ports(), List.of(), own.isPrivate() || model.isPrivate(), (keepsOwn ? own : model).clientNetworks()),
-                staged.exposure().anyPort(), staged.exposure().aliases());
+                own.ports(), List.of(), own.isPrivate() || model.isPrivate(), (keepsOwn ? own : model).clientNetworks())
+                .withEndpointsOf(own), staged.exposure().anyPort(), staged.exposure().aliases());
+    }
+
+    /** The endpoints of a role that is new to HTTP have only their default names until the update ends, as the role has. */
+    static Exposure withoutEndpointRoutes(Exposure next) {
+        return new Exposure(next.project(), next.http(), next.options().withEndpointRoutes(name -> List.of()), next.anyPort(),
+                next.aliases());
     }
 
     /** Of different lists of client networks none is the strictest, so they count as private. */

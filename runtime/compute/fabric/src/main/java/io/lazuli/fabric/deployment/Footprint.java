@@ -39,7 +39,8 @@ public record Footprint(Tenancy tenancy, int instances, long memoryMib, Set<Stri
                         .collect(Collectors.toSet()));
     }
 
-    private static Stream<String> customHosts(List<WebRoleInfo> roles, String cloudDomain) {
+    private static Stream<String> customHosts(List<WebRoleInfo> webRoles, String cloudDomain) {
+        List<WebRoleInfo> roles = webRoles.stream().flatMap(WebRoleInfo::andEndpoints).toList();
         Set<String> defaults = roles.stream().flatMap(role -> Stream.of(role.deployment(), role.label()))
                 .map(label -> label + "." + cloudDomain).collect(Collectors.toSet());
         return roles.stream().flatMap(role -> role.routes().stream()).map(Route::host)
@@ -108,8 +109,8 @@ public record Footprint(Tenancy tenancy, int instances, long memoryMib, Set<Stri
         return Stream.concat(
                         Stream.of(new WebRoleInfo(state.name(), RoleSpec.MAIN_ROLE, List.of(), "")),
                         state.allVersions().flatMap(version -> version.webRoles(state.name(), state.tenancy()).stream()))
-                .flatMap(role -> Stream.of(role, role.asStaged())).flatMap(role -> role.allRoutes(cloudDomain).stream())
-                .collect(Collectors.toUnmodifiableSet());
+                .flatMap(WebRoleInfo::andEndpoints).flatMap(role -> Stream.of(role, role.asStaged()))
+                .flatMap(role -> role.allRoutes(cloudDomain).stream()).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Whether this needs more instances, memory or volumes of its project than the other does. */

@@ -94,7 +94,7 @@ public record Version(
     List<DesiredCopy> copies(String deployment) {
         List<DesiredCopy> copies = new ArrayList<>();
         for (RoleSpec role : roles) {
-            RoleOptions options = role.options().withoutGatewayPolicy()
+            RoleOptions options = role.options().withoutGatewayPolicy().withEndpointRoutes(name -> List.of())
                     .withRoutes(role.options().routes().stream().limit(Route.MAX_PER_INSTANCE).toList());
             for (int index = 0; role.kind() != RoleKind.JOB && index < role.instances(); index++) {
                 InstanceSpec spec = new InstanceSpec(

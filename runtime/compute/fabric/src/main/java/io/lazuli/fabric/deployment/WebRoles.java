@@ -2,6 +2,7 @@ package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.web.Exposure;
 import io.lazuli.spec.web.WebRoleInfo;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -135,11 +136,13 @@ public final class WebRoles {
             WebRoleInfo before = old.filter(role -> role.exposure().http()).orElse(next);
             List<String> commands = before.signIn().equals(next.signIn()) && before.exposure().equals(next.exposure())
                     ? before.commands() : List.of();
+            Exposure added = Exposures.withoutEndpointRoutes(next.exposure());
             byName.put(next.role(), new WebRoleInfo(
                     next.deployment(), next.role(), old.map(WebRoleInfo::routes).orElse(List.of()), "", false,
                     Stream.concat(old.stream(), Stream.of(next)).flatMap(role -> role.roleGenerations().stream()).toList(),
                     next.entities(), next.commands().stream().filter(commands::contains).toList()).withSignIn(before.signIn())
-                    .withPolicy(before.policy()).withExposure(Exposures.merged(old.orElse(next).exposure(), next.exposure())));
+                    .withPolicy(before.policy())
+                    .withExposure(Exposures.merged(old.map(WebRoleInfo::exposure).orElse(added), added)));
         }
         return List.copyOf(byName.values());
     }

@@ -32,6 +32,7 @@ import io.lazuli.spec.role.NetworkOptions;
 import io.lazuli.spec.role.PublicPort;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleSpec;
+import io.lazuli.spec.role.Route;
 import io.lazuli.spec.role.VolumeMount;
 import io.lazuli.spec.web.WebRoleInfo;
 import java.util.HashMap;
@@ -165,7 +166,8 @@ public record DeploymentRoutes(
                 role.exposure().options().hasPorts() ? portsOf(info.name(), role) : null,
                 role.volumes().isEmpty() ? null : declared(role.volumes()),
                 role.image().digest().isEmpty() ? null : image(role.image()),
-                role.databases().isEmpty() ? null : role.databases())).toList();
+                role.databases().isEmpty() ? null : role.databases(),
+                role.kind() == RoleKind.WEB ? textsOf(role.routes()) : null, endpointsOf(info.name(), role))).toList();
         return new Deployment(info.name(), info.packageDigest(), info.createdAtMillis(), info.removing(), roles,
                 info.stopped() ? true : null, info.stopped() ? info.missingSettings() : null,
                 info.project().equals(Resource.DEFAULT_PROJECT) ? null : info.project(),
@@ -191,6 +193,18 @@ public record DeploymentRoutes(
                     published.map(PublicPort::tlsHost).filter(host -> !host.isEmpty()).orElse(null),
                     published.flatMap(any -> edgeHost).orElse(null));
         }).toList();
+    }
+
+    private List<Deployment.Endpoint> endpointsOf(String deployment, RoleInfo role) {
+        Map<String, Integer> ports = role.exposure().options().endpoints();
+        return ports.isEmpty() ? null : role.webRole(deployment).endpoints().map(endpoint -> new Deployment.Endpoint(
+                endpoint.role(), ports.get(endpoint.role()), endpoint.routes().stream().map(Route::toString).toList(),
+                endpoint.exposure().isRouted() ? urls.apply(endpoint) : List.of())).toList();
+    }
+
+    /** Null if there are none. */
+    private static List<String> textsOf(List<Route> routes) {
+        return routes.isEmpty() ? null : routes.stream().map(Route::toString).toList();
     }
 
     private List<String> urlsOf(String deployment, RoleInfo role) {

@@ -213,7 +213,7 @@ public record UpdateRoutes(
     private UpdateApi.History history(UpdateService.History history, Map<String, Map<String, ImageOptions>> images) {
         return new UpdateApi.History(
                 history.current(), history.staged() == 0 ? null : history.staged(),
-                history.stagedRoles().stream().map(role -> new UpdateApi.StagedRole(
+                history.stagedRoles().stream().flatMap(WebRoleInfo::andEndpoints).map(role -> new UpdateApi.StagedRole(
                         role.role(), role.exposure().isRouted() ? urls.apply(role) : List.of())).toList(),
                 history.update().map(UpdateRoutes::progress).orElse(null),
                 history.versions().stream().map(entry -> version(entry, images.getOrDefault(entry.packageDigest(), Map.of()),

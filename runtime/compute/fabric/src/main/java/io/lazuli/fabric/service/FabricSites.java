@@ -5,7 +5,6 @@ import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.service.identity.DeploymentSites;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleSpec;
-import io.lazuli.spec.web.WebRoleInfo;
 import io.lazuli.spec.web.WebUrls;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +22,7 @@ record FabricSites(FabricService fabric, WebUrls urls) implements DeploymentSite
     private Stream<Site> of(DeploymentInfo info) {
         return info.roles().stream().filter(role -> role.kind() == RoleKind.WEB && !role.exposure().options().isPrivate())
                 .sorted(Comparator.comparing(role -> !role.name().equals(RoleSpec.MAIN_ROLE)))
-                .flatMap(role -> urls.of(new WebRoleInfo(info.name(), role.name(), role.routes(), "")).stream())
+                .flatMap(role -> role.webRole(info.name()).andEndpoints()).flatMap(role -> urls.of(role).stream())
                 .map(url -> new Site(info.name(), info.project(), url));
     }
 }

@@ -5,7 +5,6 @@ import io.lazuli.fabric.api.FabricService;
 import io.lazuli.service.ReservedHosts;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.Route;
-import io.lazuli.spec.web.WebRoleInfo;
 import java.util.List;
 
 /** Finds, for the doctor, the web roles that serve a host name of the cloud itself. Pure. */
@@ -19,7 +18,7 @@ final class RoutesOnCloudNames {
             List<FabricService.DeploymentInfo> deployments, ReservedHosts cloudNames, String cloudDomain) {
         return new IsolationApi.Findings(deployments.stream().flatMap(deployment -> deployment.roles().stream()
                         .filter(role -> role.kind() == RoleKind.WEB && role.exposure().isRouted())
-                        .map(role -> new WebRoleInfo(deployment.name(), role.name(), role.routes(), "")))
+                        .flatMap(role -> role.webRole(deployment.name()).andEndpoints()))
                 .flatMap(role -> role.allRoutes(cloudDomain).stream().map(Route::host).distinct().filter(cloudNames::contains)
                         .map(host -> new IsolationApi.Finding(
                                 role.deployment() + "/" + role.role() + " serves " + host + ", a name of the cloud itself",

@@ -82,6 +82,22 @@ class RouteClaimsTest {
         assertEquals(Map.of("many", 1_500, "blog", 1), claims.sizeByDeployment(updating, 0));
     }
 
+    @Test
+    void anEndpointClaimsItsNamesAndRoutesAsARoleDoes() {
+        assertTrue(refusal(0, withConsole("example.com")).contains("role 'web' of deployment 'shop'"));
+        assertTrue(refusal(0, withConsole("/")).contains("role 'web' of deployment 'blog'"));
+
+        assertEquals("", refusal(0, withConsole("console.example.com")));
+        assertEquals(3, claims.sizeByDeployment(DEPLOYED, 0).get("blog"));
+        assertTrue(refusal(0, role("console-blog", "web")).contains("'console' of deployment 'blog'"));
+        assertTrue(refusal(0, role("wiki", "web", "console.example.com")).contains("'console' of deployment 'blog'"));
+    }
+
+    private static WebRoleInfo withConsole(String route) {
+        return role("blog", "web").withExposure(new Exposure("default", true, new NetworkOptions(Map.of(), List.of(), false,
+                List.of(), Map.of("console", 9001), Map.of("console", List.of(Route.parse(route))))));
+    }
+
     private String refusal(long nowNanos, WebRoleInfo... wanted) {
         return claims.claim(wanted[0].deployment(), List.of(wanted), DEPLOYED, nowNanos)
                 .map(ControllerReply.Refused::message).orElse("");

@@ -10,7 +10,8 @@ import {
 } from './parts.js';
 import { isAsleep, scalingCards, setRule } from './scaling.js';
 
-const addresses = urls => h('div', { class: 'role-addresses' }, urls.map(url => h('div', address(url))));
+const addresses = ({ urls, endpoints = [] }) => h('div', { class: 'role-addresses' },
+  [...urls, ...endpoints.flatMap(endpoint => endpoint.urls)].map(url => h('div', address(url))));
 
 export async function instancesTab(view, live) {
   const logsHref = instance => deploymentHref(live.name, { tab: 'logs', instance: instanceName(instance) });
@@ -24,7 +25,7 @@ export async function instancesTab(view, live) {
       },
       { title: 'Kind', cell: roleKind },
       { title: 'Ready', class: 'nowrap', cell: readyText },
-      { title: 'Addresses', cell: ({ urls }) => urls?.length ? addresses(urls) : '–' },
+      { title: 'Addresses', cell: role => role.urls?.length ? addresses(role) : '–' },
       {
         actions: true,
         cell: ({ name, kind, scaling }) => kind === 'job'
