@@ -47,7 +47,7 @@ final class SettingOptions {
             String role = ofRole ? parts[0] : Overrides.ALL_ROLES;
             values.forEach((key, value) -> all.settings().add(role + "." + key + "=" + value));
             List<String> suspects = values.keySet().stream()
-                    .filter(key -> !values.get(key).isEmpty() && Secrets.isSecret(key, values.get(key)))
+                    .filter(key -> Secrets.isInClear(key, values.get(key)))
                     .filter(key -> secrets.stream().map(OverrideOptions::withRole)
                             .noneMatch(secret -> secret.startsWith(role + "." + key + "="))).toList();
             if (!suspects.isEmpty()) {
