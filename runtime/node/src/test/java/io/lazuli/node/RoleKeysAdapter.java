@@ -31,6 +31,7 @@ import io.lazuli.spec.conf.RoleKeyTable;
 import io.lazuli.spec.conf.RoleKeys;
 import io.lazuli.spec.conf.RoleQuantities;
 import io.lazuli.spec.instance.InstanceKey;
+import io.lazuli.spec.role.ImageOptions;
 import io.lazuli.spec.role.Isolation;
 import io.lazuli.spec.role.RoleOptions;
 import io.lazuli.spec.role.RoleSpec;
@@ -73,7 +74,7 @@ final class RoleKeysAdapter implements AutoCloseable {
     private static final String DEPLOYMENT = "shop";
     private static final String DIGEST = "d1";
     /** A component that is added later is not part of the pinned form, since older nodes skip it. */
-    private static final Map<Class<?>, Integer> PINNED_COMPONENTS = Map.of(RoleOptions.class, 20);
+    private static final Map<Class<?>, Integer> PINNED_COMPONENTS = Map.of(RoleOptions.class, 20, ImageOptions.class, 12);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The product has refused the input. The message begins with the code. */

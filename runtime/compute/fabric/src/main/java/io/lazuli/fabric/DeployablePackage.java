@@ -193,11 +193,12 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
             ImageOptions image = role.options().image();
             List<String> words = Stream.of(image.process().entrypoint(), role.options().command(), image.health().command())
                     .flatMap(List::stream).toList();
-            ProgramCommand.referenceTo(words, secret).ifPresent(key -> {
+            ProgramCommand.referenceTo(words, secret).filter(key -> !image.container().embedsSecrets()).ifPresent(key -> {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the command of role '" + role.name() + "' has $(" + key
                         + "), so all users of the machine could read that secret; let the program read its environment instead");
             });
-            if (Stream.of(words, image.files().keySet(), image.files().values(), image.aliases(), image.dependencies())
+            if (Stream.of(words, image.files().keySet(), image.files().values(), image.aliases(), image.dependencies(),
+                            image.container().tmpfs().keySet(), image.container().tmpfs().values())
                     .flatMap(Collection::stream).mapToLong(DeployablePackage::bytes).sum() > MAX_IMAGE_OPTIONS_BYTES) {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the commands, paths and names of role '" + role.name()
                         + "' have more than " + MAX_IMAGE_OPTIONS_BYTES + " bytes together; mount a long script with 'files'");

@@ -73,6 +73,7 @@ final class KeptVolumes {
             Optional<VolumeMount> earlier = mounts.stream().filter(one -> one.name().equals(mount.name())).findAny();
             if (earlier.isEmpty() && mounts.size() < PackageLimits.MAX_VOLUMES_PER_ROLE
                     && !role.options().image().files().containsKey(mount.path())
+                    && !role.options().image().container().tmpfs().containsKey(mount.path())
                     && mounts.stream().noneMatch(other -> VolumeConf.overlap(mount, other, role.options()))) {
                 mounts.add(mount);
                 keysOf(role).putAll(VolumeConf.keysOf(mount));

@@ -161,6 +161,14 @@ class ImageConfTest {
     }
 
     @Test
+    void aVolumeBeginsOnlyWithAFolder(@TempDir Path folder, @TempDir Path scratch) throws Exception {
+        Files.writeString(folder.resolve("service.conf"),
+                description("roles.web.files./a = seed.sql, roles.web.volumes.a.path = /a").serviceConf());
+        Files.writeString(folder.resolve("seed.sql"), "1");
+        assertRefused("can begin only with a folder", () -> RolePackage.read(Packer.pack(folder, scratch).file()));
+    }
+
+    @Test
     void anEmptyReferenceIsRefusedAlsoIfTheLockHasIt() {
         ImageLock lock = new ImageLock(Map.of("", LOCK.images().values().iterator().next()));
         String text = lock.addedTo("roles.a { kind = worker, image = \"\", command = [run] }\n");

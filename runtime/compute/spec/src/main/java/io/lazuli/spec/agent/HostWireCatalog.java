@@ -9,6 +9,7 @@ import io.lazuli.spec.instance.InstanceState;
 import io.lazuli.spec.instance.InstanceStatus;
 import io.lazuli.spec.instance.Tenancy;
 import io.lazuli.spec.instance.VolumeVersion;
+import io.lazuli.spec.role.ContainerOptions;
 import io.lazuli.spec.role.DatabaseRef;
 import io.lazuli.spec.role.Durability;
 import io.lazuli.spec.role.EntityOptions;
@@ -111,6 +112,7 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(2167, ImageProcess.class)
                 .message(2168, ImageHealth.class)
                 .message(2169, ImageSupport.class)
+                .message(2174, ContainerOptions.class)
                 .message(2179, RelayAccess.class)
                 .message(2180, Sizing.class)
                 .message(2181, ScaleRule.class)

@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigObject;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.packing.image.ImageLock;
 import io.lazuli.spec.conf.InvalidPackageException.Code;
+import io.lazuli.spec.role.ImageOptions;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleManifest;
 import io.lazuli.spec.role.VolumeMount;
@@ -48,15 +49,19 @@ public final class ImageVolumes {
     }
 
     /**
-     * Adds a volume for each declared path that no named volume and no mounted file covers.
+     * Adds a volume for each declared path that no named volume, no mounted file and no tmpfs covers.
      *
      * @param keys the names in the role's {@code volumes}, also those that are off
      */
-    static List<VolumeMount> added(List<VolumeMount> named, Set<String> keys, List<String> declared, Set<String> files) {
+    static List<VolumeMount> added(List<VolumeMount> named, Set<String> keys, List<String> declared, ImageOptions image) {
+        // A first content covers nothing, so the volumes stay the same when a later package drops it.
+        List<String> files = image.files().keySet().stream()
+                .filter(path -> named.stream().noneMatch(mount -> mount.path().equals(path))).toList();
         Map<String, VolumeMount> mounts = new TreeMap<>();
         named.forEach(mount -> mounts.put(mount.name(), mount));
         for (String path : declared) {
             boolean covered = files.stream().anyMatch(outer -> VolumePaths.contains(outer, path))
+                    || image.container().tmpfs().containsKey(path)
                     || named.stream().anyMatch(mount -> covers(mount, path, declared));
             String name = mounts.containsKey(ImageLock.volumeName(path)) ? secondName(path) : ImageLock.volumeName(path);
             if (!covered && !keys.contains(name) && VolumePaths.problemInImage(path).isEmpty()) {

@@ -68,6 +68,12 @@ public final class MountedFiles {
                     digests.put(path, digest.orElseThrow(() -> missing(role, path)).substring(0, DIGEST_CHARS));
                 }
             }
+            for (String path : new TreeSet<>(FirstContents.of(role.options()).values())) {
+                if (folder.orElseThrow().isFile(path)) {
+                    throw new InvalidPackageException(Code.INVALID_SERVICE_CONF,
+                            "'files' has the file '" + path + "' at the path of a volume, which can begin only with a folder");
+                }
+            }
         }
         String block = ConfigValueFactory.fromMap(digests).render(ConfigRenderOptions.concise());
         return digests.isEmpty() ? description : new PackageDescription(

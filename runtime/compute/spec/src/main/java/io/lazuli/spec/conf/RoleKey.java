@@ -131,6 +131,12 @@ public final class RoleKey<T> {
         return this;
     }
 
+    /** Some roles need a higher level for the key because of their other keys. */
+    RoleKey<T> sinceIf(RoleFeature needed, Predicate<RoleSpec> roles) {
+        valueFeatures.put(needed, roles);
+        return this;
+    }
+
     RoleKey<T> only(KeyScope... all) {
         scopes.addAll(List.of(all));
         return this;

@@ -390,7 +390,10 @@ public final class RoleKeyTable {
             key("image.architectures", ImageConf.MANIFESTS, "").in(IMAGE, "manifests").with(DERIVED)
                     .byDefault("", role -> role.image().map(ImageLock.Entry::manifests).orElse(Map.of())),
             key(MountedFiles.KEY, entries("up to 64 of `\"/INSIDE\" = PATH`", MountedFiles::read, path -> path),
-                    "Files and folders of the package, mounted read-only.").in(IMAGE, "files").only(IMAGES).setBy(PACKAGE_ONLY),
+                    "Files and folders of the package, mounted read-only; a folder at a volume's path is its first content.")
+                    .in(IMAGE, "files").only(IMAGES).setBy(PACKAGE_ONLY)
+                    .sinceIf(RoleFeature.several(FormatLevel.COMPOSE, "volumes that begin with files of the package"),
+                            role -> !FirstContents.of(role.options()).isEmpty()),
             key(ImageConf.ALIASES, list("up to 16 host names", ImageConf::aliases, ", "), "Further names within its deployment.")
                     .in(IMAGE, "aliases").only(IMAGES).with(LIST_BY_HAND),
             key(DependencyConf.DEPENDS_ON, ROLES, "It starts when each role has a Ready instance, and each job has succeeded.")
@@ -418,6 +421,13 @@ public final class RoleKeyTable {
                     .in(HEALTH, "retries").with(UNDOUBTED),
             ofImage("health-check.command", WORDS, "It runs without a shell, and passes with exit code 0.")
                     .in(HEALTH, "command").with(LIST_BY_HAND),
+            key("embed-secrets", FLAG, "Whether `$(secret:KEY)` in settings, commands and mounted files is replaced.")
+                    .addedTo(IMAGE, "container.embedsSecrets", FormatLevel.COMPOSE).only(IMAGES),
+            key(TmpfsConf.KEY, entries("up to 16 of `\"/INSIDE\" = OPTIONS`", TmpfsConf::read, text -> '"' + text + '"'),
+                    "Directories in memory, with the options `size`, `mode`, `uid`, `gid`, `exec`, `noexec` and `ro`.")
+                    .addedTo(IMAGE, "container.tmpfs", FormatLevel.COMPOSE).only(IMAGES).setBy(PACKAGE_ONLY),
+            key("node-time-zone", FLAG, "Whether `/etc/localtime` and `/etc/timezone` give the zone of the node.")
+                    .addedTo(IMAGE, "container.nodeTimeZone", FormatLevel.COMPOSE).only(IMAGES),
 
             // Volumes.
             key(VolumeConf.UPDATE, choice(List.of(true, false), "stop-first", "default"),

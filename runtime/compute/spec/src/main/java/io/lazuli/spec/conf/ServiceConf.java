@@ -152,7 +152,8 @@ public final class ServiceConf {
         List<RoleManifest> linked = VolumeConf.withOwners(top,
                 DependencyConf.withAwaitedJobs(top, JobConf.withMigrations(top, SharedVolumeConf.unified(top, manifests))));
         DependencyConf.checkOwners(top, linked);
-        return new PackageManifest(DatabaseConf.added(top, bindings, linked), name(root),
+        TmpfsConf.checkPaths(top, linked);
+        return new PackageManifest(DatabaseConf.added(top, bindings, FirstContents.givenToAllUsers(top, linked)), name(root),
                 ImageVolumes.declared(linked, lock), ImageVolumes.names(linked, byName));
     }
 

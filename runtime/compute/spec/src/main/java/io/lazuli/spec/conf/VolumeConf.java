@@ -92,7 +92,7 @@ public final class VolumeConf {
     /** Adds those that the role's image has as {@code VOLUME} to the volumes that it names. */
     static List<VolumeMount> withDeclared(RoleDraft role, List<VolumeMount> named) {
         if (role.options().hasImage() && !role.is(RoleKind.JOB)) {
-            return ImageVolumes.added(named, role.entries(VOLUMES), declared(role), role.options().image().files().keySet());
+            return ImageVolumes.added(named, role.entries(VOLUMES), declared(role), role.options().image());
         }
         for (VolumeMount mount : named) {
             obstacle(role.spec().kind(), role.options(), mount.shared()).ifPresent(problem -> {
@@ -193,9 +193,6 @@ public final class VolumeConf {
                     + "; use one volume for a directory that has several of them");
         }
         for (VolumeMount one : mounts) {
-            if (options.image().files().containsKey(one.path())) {
-                throw role.wrong(VOLUMES, "'" + one.name() + "' and 'files' both have " + one.path() + "; keep only one of them");
-            }
             mounts.stream().filter(other -> !other.equals(one) && overlap(one, other, options)).findFirst().ifPresent(other -> {
                 throw role.wrong(VOLUMES, "'" + one.name() + "' at " + one.path() + " and '" + other.name() + "' at "
                         + other.path() + " overlap; keep only one of them");

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * @param digest to which the reference was resolved, with {@code sha256:}; empty for a role without an image
  * @param manifests the digests of the stored manifests, by their architectures such as {@code amd64}. They decide what runs
  * @param webPort on which a web role listens inside; 0 for other kinds
- * @param files the paths in the package that are mounted read-only, by their absolute paths inside
+ * @param files the paths in the package that are mounted read-only, by their absolute paths inside. One at the path of a volume
+ *     is that volume's first content instead
  * @param anyPort whether the roles of its deployment reach all its TCP ports
  * @param aliases further names of the role within its deployment
  * @param dependsOn the roles that must be Ready, and the jobs that must have succeeded, before it starts
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 public record ImageOptions(
         String reference, String digest, Map<String, String> manifests, int webPort, ImageProcess process, ImageHealth health,
         Map<String, String> files, boolean anyPort, List<String> aliases, List<String> dependsOn, List<String> startsAfter,
-        String filesDigest) {
+        String filesDigest, ContainerOptions container) {
 
     public static final ImageOptions NONE = of("", "", Map.of(), 0);
     /** Begins the reference of an image that is a toolchain with a built application. No registry has such a name. */
@@ -34,6 +35,16 @@ public record ImageOptions(
         aliases = List.copyOf(aliases);
         dependsOn = List.copyOf(dependsOn);
         startsAfter = List.copyOf(startsAfter);
+        // Older nodes send none.
+        container = container == null ? ContainerOptions.NONE : container;
+    }
+
+    public ImageOptions(
+            String reference, String digest, Map<String, String> manifests, int webPort, ImageProcess process,
+            ImageHealth health, Map<String, String> files, boolean anyPort, List<String> aliases, List<String> dependsOn,
+            List<String> startsAfter, String filesDigest) {
+        this(reference, digest, manifests, webPort, process, health, files, anyPort, aliases, dependsOn, startsAfter, filesDigest,
+                ContainerOptions.NONE);
     }
 
     public ImageOptions(
@@ -74,11 +85,11 @@ public record ImageOptions(
 
     public ImageOptions withProcess(ImageProcess other) {
         return new ImageOptions(reference, digest, manifests, webPort, other, health, files, anyPort, aliases, dependsOn,
-                startsAfter, filesDigest);
+                startsAfter, filesDigest, container);
     }
 
     public ImageOptions withDependencies(List<String> ready, List<String> started) {
-        return new ImageOptions(
-                reference, digest, manifests, webPort, process, health, files, anyPort, aliases, ready, started, filesDigest);
+        return new ImageOptions(reference, digest, manifests, webPort, process, health, files, anyPort, aliases, ready, started,
+                filesDigest, container);
     }
 }

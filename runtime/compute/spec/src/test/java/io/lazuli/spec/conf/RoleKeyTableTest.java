@@ -45,7 +45,7 @@ class RoleKeyTableTest {
             Map.entry("endpoints", "{ ui.port = 81 }"),
             Map.entry("sign-in-exempt", "[/up]"), Map.entry("sign-in-origins", "[\"https://example.org\"]"),
             Map.entry("files", "{ \"/etc/app\" = conf }"), Map.entry("working-directory", "/app"),
-            Map.entry("volumes", "{ data = on }"));
+            Map.entry("tmpfs", "{ \"/run\" = exec }"), Map.entry("volumes", "{ data = on }"));
 
     @Test
     void everyKeyHasASentenceAndSaysWhatItTakes() {
