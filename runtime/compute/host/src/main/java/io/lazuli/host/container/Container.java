@@ -89,6 +89,7 @@ public final class Container implements AutoCloseable {
             throws IOException, InterruptedException {
         config = new RuntimeConfig(launch, files.user(), IdSpace.get().hasSubordinateIds(), buildsImages, limits);
         files.mountSharedMemory(limits.tmpfsBytes());
+        files.makeMountPoints();
         files.mountCgroups(cgroups);
         OomScore.raise(shell.handle());
         shell.run("runc cannot be started", firstLine + "ln -s /proc/self/fd/0 config.json");

@@ -64,7 +64,7 @@ final class ContainerEntry implements SessionEntry {
     }
 
     private Path outside(String file) {
-        return Path.of("/proc/" + containerShell.pid() + "/root" + file);
+        return ContainerShell.outside(containerShell, file);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.lazuli.host.image.UnpackedImage;
 import io.lazuli.net.client.TrustFiles;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.role.ImageOptions;
+import io.lazuli.spec.role.TmpfsOptions;
 import io.lazuli.spec.role.VolumeMount;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,6 +18,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +39,10 @@ public final class ContainerFiles implements ServiceEntrypoint.ImageFiles {
     private static final String IMAGE_ROOTS = "/etc/ssl/certs/ca-certificates.crt";
     private static final String CGROUPS = "/sys/fs/cgroup";
     private static final int MAX_HOSTNAME_CHARS = 63;
+    /** Runtimes such as Java and Node.js take the zone's name from the part of a link after {@code zoneinfo}. */
+    private static final String ZONES = "/.lazuli/zoneinfo/";
+    /** All rendered files together. It is half of the stage. */
+    private static final int MAX_RENDERED_BYTES = 8 << 20;
 
     private final ContainerShell shell;
     private final ImageRoot root;
@@ -45,12 +51,17 @@ public final class ContainerFiles implements ServiceEntrypoint.ImageFiles {
     private final ImageUser user;
     private final String hostname;
     private final Map<String, String> binds = new HashMap<>();
+    private final MountPoints points;
+    /** The folders of the package by the paths of the volumes that begin with them. */
+    private final Map<String, String> firstContents = new HashMap<>();
     private int staged;
+    private long renderedBytes;
 
     /** @param directory the run's; it is empty */
     ContainerFiles(ContainerShell shell, Path directory, UnpackedImage image, InstanceKey key, ImageOptions options,
             List<String> ownNames, InetAddress address, String resolverConfiguration) throws IOException {
         this.shell = shell;
+        this.points = new MountPoints(shell, binds);
         this.root = new ImageRoot(shell, ROOT);
         this.directory = directory;
         String name = key.role() + "-" + key.index();
@@ -116,10 +127,74 @@ public final class ContainerFiles implements ServiceEntrypoint.ImageFiles {
                 "if [ -d " + source + " ]; then chmod -R a+rX " + source + " && mkdir " + point
                         + "; else true >" + point + "; fi",
                 "mount -n --bind " + source + " " + point, "mount -n -o remount,bind,ro " + point);
+        points.note(point, MountPoints.Kind.FOLDER);
     }
 
-    /** Fills the empty directory of a new volume with what the image has at its path. */
+    /** Shows a read-only file that has secrets. It exists only in the stage, and passes no other process on its way there. */
+    public void mountRendered(String path, byte[] content, boolean executable) throws IOException {
+        renderedBytes += content.length;
+        if (renderedBytes > MAX_RENDERED_BYTES) {
+            throw refusal(path, "the files with secrets have more than " + MAX_RENDERED_BYTES + " bytes together");
+        }
+        String point = stage(path);
+        Files.write(ContainerShell.outside(shell.handle(), point), content);
+        shell.run("a file with secrets cannot be mounted", "chmod " + (executable ? "755 " : "644 ") + point,
+                "chown " + owner(0, 0) + " " + point, "mount -n --bind " + point + " " + point,
+                "mount -n -o remount,bind,ro " + point);
+    }
+
+    /**
+     * Replaces the image's {@code /etc/localtime} itself, because a mount would follow a link there and cover the file of another
+     * zone. To be called before the package's files are mounted.
+     */
+    public void setTimeZone(NodeTimeZone zone) throws IOException {
+        String etc = quote(ROOT + root.resolve("/etc"));
+        Files.write(ContainerShell.outside(shell.handle(), STAGE + "/localtime"), zone.rules());
+        binds.put(ZONES + zone.name(), STAGE + "/localtime");
+        shell.run("its time zone cannot be set", write("timezone", zone.name() + "\n"), "chmod 644 localtime",
+                "if [ ! -d " + etc + " ]; then mkdir -p " + etc + " && chown " + owner(0, 0) + " " + etc + "; fi",
+                "rm -rf " + etc + "/localtime " + etc + "/timezone",
+                "ln -s " + quote(ZONES + zone.name()) + " " + etc + "/localtime",
+                "chown -h " + owner(0, 0) + " localtime timezone " + etc + "/localtime");
+    }
+
+    /** Lets the volume at this path begin with a folder of an unpacked package, if it is new. */
+    public void setFirstContent(String path, Path tree, String inPackage) {
+        firstContents.put(path, tree.toAbsolutePath() + "/" + inPackage);
+    }
+
+    /** Fills the empty directory of a new volume with files of the node's user. Returns false if it has no first content. */
+    public boolean copyFirstContent(VolumeMount mount, Path volume) throws IOException {
+        String folder = firstContents.get(mount.path());
+        if (folder != null) {
+            String target = quote(volume.toAbsolutePath());
+            shell.run("volume '" + mount.name() + "' cannot be filled from the package",
+                    "cp -a " + quote(folder) + "/. " + target, "chmod -R a+rX " + target);
+        }
+        return folder != null;
+    }
+
+    /** Gives the directory of a volume to the owner of the image's, or else to a user who writes. Root takes nothing. */
+    public void claim(VolumeMount mount, Path volume) throws IOException {
+        String source = quote(ROOT + mountPoint(mount.path()));
+        String target = quote(volume.toAbsolutePath());
+        shell.run("the owner of volume '" + mount.name() + "' cannot be set",
+                "if [ -d " + source + " ] && [ \"$(stat -c %u " + source + ")\" -gt " + ids.inside(0) + " ];"
+                        + " then chown --reference=" + source + " " + target + "; else "
+                        + (takes(mount) ? "chown " + owner(user.uid(), user.gid()) + " " + target : ":") + "; fi");
+    }
+
+    private boolean takes(VolumeMount mount) {
+        return ids.hasSubordinateIds() && user.uid() != 0 && !mount.readOnly();
+    }
+
+    /** Fills the empty directory of a new volume with its first content, or else with what the image has at its path. */
     public void seed(VolumeMount mount, Path volume) throws IOException {
+        if (copyFirstContent(mount, volume)) {
+            claim(mount, volume);
+            adoptFilesOfNode(volume);
+            return;
+        }
         String source = quote(ROOT + mountPoint(mount.path()));
         String target = quote(volume.toAbsolutePath());
         shell.run("volume '" + mount.name() + "' cannot be filled from the image",
@@ -137,12 +212,11 @@ public final class ContainerFiles implements ServiceEntrypoint.ImageFiles {
     public void offer(VolumeMount mount, Path volume, boolean empty) throws IOException {
         String source = quote(ROOT + mountPoint(mount.path()));
         String target = quote(volume.toAbsolutePath());
-        boolean takesIt = ids.hasSubordinateIds() && user.uid() != 0 && !mount.readOnly();
         shell.run("volume '" + mount.name() + "' cannot be filled from the image",
                 "if " + empty + " && [ -d " + source + " ]; then if [ -O " + target + " ] || " + hasEntries(source)
                         + " || [ \"$(stat -c %u " + source + ")\" != " + ids.inside(0) + " ]; then cp -a " + source + "/. "
                         + target + "; fi; elif [ -O " + target + " ]; then " + (empty ? "chmod 755 " + target : ":")
-                        + (takesIt ? " && chown " + owner(user.uid(), user.gid()) + " " + target : "") + "; fi");
+                        + (takes(mount) ? " && chown " + owner(user.uid(), user.gid()) + " " + target : "") + "; fi");
     }
 
     /** Whether the directory has no entries. The node may be unable to read it. */
@@ -163,7 +237,7 @@ public final class ContainerFiles implements ServiceEntrypoint.ImageFiles {
         return !shell.run("a volume cannot be examined", "if " + condition + "; then echo yes; fi").isBlank();
     }
 
-    /** Gives what the node's user owns in a shared volume to the owner of its directory. That is root, if it is nobody else. */
+    /** Gives what the node's user owns in a volume to the owner of its directory. That is root, if it is nobody else. */
     public void adoptFilesOfNode(Path volume) throws IOException {
         String target = quote(volume.toAbsolutePath());
         if (ids.hasSubordinateIds()) {
@@ -181,6 +255,9 @@ public final class ContainerFiles implements ServiceEntrypoint.ImageFiles {
                 ids.hasSubordinateIds() && !mount.shared()
                         ? "chown -hRP --from=+0 " + owner(user.uid(), user.gid()) + " " + point : ":",
                 mount.readOnly() ? "mount -n -o remount,bind,ro " + point : ":");
+        if (!mount.readOnly()) {
+            points.note(point, MountPoints.Kind.VOLUME);
+        }
     }
 
     /** Shows a directory of the node, and gives it to the container's root. What is in it keeps its owners. */
@@ -191,11 +268,41 @@ public final class ContainerFiles implements ServiceEntrypoint.ImageFiles {
     }
 
     /**
-     * Mounts {@code /dev/shm}, unless a volume is there. The node measures it in the stage, where the image cannot hide it by a
-     * {@code chroot} or the mode of a directory.
+     * Mounts directories in memory, after the volumes and files. They are in the stage, as {@link #mountSharedMemory} explains.
+     *
+     * @param mounts their options by their paths
+     * @param maxBytes bounds each of them
+     */
+    public void mountTmpfs(Map<String, String> mounts, long maxBytes) throws IOException {
+        for (Map.Entry<String, String> mount : new TreeMap<>(mounts).entrySet()) {
+            TmpfsOptions options = TmpfsOptions.parse(mount.getValue());
+            boolean isShared = mount.getKey().equals(TmpfsOptions.SHARED_MEMORY);
+            String place = isShared ? mount.getKey() : mountPoint(mount.getKey());
+            String point = stageAt(mount.getKey(), place);
+            String covered = quote(ROOT + place);
+            // As with runc, it has the mode of the image's directory that it covers, but not the owner.
+            String mode = options.mode().isPresent() ? Integer.toOctalString(options.mode().getAsInt())
+                    : isShared || points.around(place).isPresent() ? "1777"
+                    : "$([ -d " + covered + " ] && stat -c %a " + covered + " || echo 1777)";
+            shell.run("its tmpfs at '" + mount.getKey() + "' cannot be mounted", "mkdir " + point,
+                    "mount -n -t tmpfs -o nosuid,nodev," + (options.executable() ? "exec" : "noexec") + ",size="
+                            + options.sizeWithin(maxBytes) + ",mode=" + mode + " tmpfs " + point,
+                    "chown " + owner(options.uid(), options.gid()) + " " + point);
+            points.note(point, options.readOnly() ? MountPoints.Kind.READ_ONLY_TMPFS : MountPoints.Kind.TMPFS);
+        }
+    }
+
+    /** After the last mount that may lie in another. */
+    void makeMountPoints() throws IOException {
+        points.make();
+    }
+
+    /**
+     * Mounts {@code /dev/shm}, unless another mount is there. The node measures it in the stage, where the image cannot hide
+     * it by a {@code chroot} or the mode of a directory.
      */
     void mountSharedMemory(long sizeBytes) throws IOException {
-        if (binds.putIfAbsent("/dev/shm", SHARED_MEMORY) == null) {
+        if (binds.putIfAbsent(TmpfsOptions.SHARED_MEMORY, SHARED_MEMORY) == null) {
             shell.run("its /dev/shm cannot be mounted", "mkdir shm",
                     "mount -n -t tmpfs -o mode=1777,size=" + sizeBytes + " shm shm",
                     "chown " + owner(0, 0) + " shm");
@@ -234,8 +341,13 @@ public final class ContainerFiles implements ServiceEntrypoint.ImageFiles {
     }
 
     private String stage(String path) throws IOException {
+        return stageAt(path, mountPoint(path));
+    }
+
+    /** @param place the path without links */
+    private String stageAt(String path, String place) {
         String point = STAGE + "/" + staged++;
-        String replaced = binds.put(mountPoint(path), point);
+        String replaced = binds.put(place, point);
         if (replaced != null && replaced.matches(STAGE + "/[0-9]+")) {
             throw refusal(path, "another mount leads to the same place");
         }

@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -119,6 +120,11 @@ final class ContainerShell implements AutoCloseable {
 
     ProcessHandle handle() {
         return shell;
+    }
+
+    /** How the node reaches a file in the mounts of such a shell. */
+    static Path outside(ProcessHandle shell, String file) {
+        return Path.of("/proc/" + shell.pid() + "/root" + file);
     }
 
     /** Any thread; it does not wait. */

@@ -2,7 +2,6 @@ package io.lazuli.host.container;
 
 import io.lazuli.host.StartFailure;
 import io.lazuli.packing.image.ImageConfig;
-import io.lazuli.spec.conf.ProgramCommand;
 import io.lazuli.spec.role.ImageHealth;
 import io.lazuli.spec.role.ImageProcess;
 import io.lazuli.spec.role.RoleOptions;
@@ -11,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -41,30 +41,31 @@ public record ImageLaunch(
 
     /**
      * @param defaults variables that the image may replace
-     * @param given variables that replace the image's
+     * @param given variables that replace the image's. They and the role's words get the secrets
      */
     public static ImageLaunch of(ImageConfig image, RoleOptions role, List<String> jobArguments, Map<String, String> defaults,
-            Map<String, String> given) {
+            Map<String, String> given, EmbeddedSecrets secrets) {
         Map<String, String> environment = new TreeMap<>(defaults);
         environment.put("PATH", DEFAULT_PATH);
         if (role.image().webPort() != 0) {
             environment.put("PORT", Integer.toString(role.image().webPort()));
         }
         environment.putAll(image.environment());
-        environment.putAll(given);
+        environment.putAll(secrets.inSettings(given));
+        UnaryOperator<List<String>> expand = words -> words.stream().map(word -> secrets.inWord(word, environment)).toList();
         ImageProcess own = role.image().process();
         List<String> arguments =
-                new ArrayList<>(own.replacesEntrypoint() ? expand(own.entrypoint(), environment) : image.entrypoint());
+                new ArrayList<>(own.replacesEntrypoint() ? expand.apply(own.entrypoint()) : image.entrypoint());
         if (arguments.equals(List.of(""))) {
             arguments.clear();
         }
         arguments.addAll(
-                role.command().isEmpty() && !own.replacesEntrypoint() ? image.command() : expand(role.command(), environment));
+                role.command().isEmpty() && !own.replacesEntrypoint() ? image.command() : expand.apply(role.command()));
         arguments.addAll(jobArguments);
         String directory = firstGiven(own.workingDirectory(), image.workingDirectory());
         return new ImageLaunch(arguments, environment, directory.startsWith("/") ? directory : "/" + directory,
                 StopSignal.numberOf(firstGiven(own.stopSignal(), image.stopSignal(), "TERM")),
-                health(image.healthCheck(), role.image().health(), environment));
+                health(image.healthCheck(), role.image().health(), expand));
     }
 
     /** The first of its arguments: those of the image's entrypoint, or of the one that replaces it. */
@@ -77,17 +78,14 @@ public record ImageLaunch(
         return new ImageLaunch(others, environment, workingDirectory, stopSignal, health);
     }
 
-    private static ImageConfig.HealthCheck health(ImageConfig.HealthCheck image, ImageHealth own, Map<String, String> variables) {
+    private static ImageConfig.HealthCheck health(
+            ImageConfig.HealthCheck image, ImageHealth own, UnaryOperator<List<String>> expand) {
         return own.disabled() ? ImageConfig.HealthCheck.NONE : new ImageConfig.HealthCheck(
-                own.command().isEmpty() ? image.command() : expand(own.command(), variables),
+                own.command().isEmpty() ? image.command() : expand.apply(own.command()),
                 firstPositive(own.intervalMillis(), image.intervalMillis(), DEFAULT_CHECK_MILLIS),
                 firstPositive(own.timeoutMillis(), image.timeoutMillis(), DEFAULT_CHECK_MILLIS),
                 firstPositive(own.startPeriodMillis(), image.startPeriodMillis()),
                 (int) firstPositive(own.retries(), image.retries(), DEFAULT_RETRIES));
-    }
-
-    private static List<String> expand(List<String> words, Map<String, String> environment) {
-        return words.stream().map(word -> ProgramCommand.expand(word, environment)).toList();
     }
 
     static String firstGiven(String... values) {

@@ -8,7 +8,9 @@ import io.lazuli.host.container.Container;
 import io.lazuli.host.container.ContainerErrors;
 import io.lazuli.host.container.ContainerFiles;
 import io.lazuli.host.container.ContainerHealth;
+import io.lazuli.host.container.EmbeddedSecrets;
 import io.lazuli.host.container.ImageLaunch;
+import io.lazuli.host.container.NodeTimeZone;
 import io.lazuli.host.identity.RunIdentity;
 import io.lazuli.host.ids.IdSpace;
 import io.lazuli.host.image.UnpackedImage;
@@ -18,6 +20,7 @@ import io.lazuli.host.room.ResourceConsumer;
 import io.lazuli.host.room.SandboxKind;
 import io.lazuli.host.unsaved.WriteWatch;
 import io.lazuli.packing.image.ImageConfig;
+import io.lazuli.spec.conf.FirstContents;
 import io.lazuli.spec.conf.InvalidPackageException;
 import io.lazuli.spec.role.ImageOptions;
 import io.lazuli.spec.role.RoleKind;
@@ -25,6 +28,7 @@ import io.lazuli.spec.role.RoleOptions;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +42,7 @@ final class ImageProgram implements Program {
     private final Context run;
     private final CodeSpec code;
     private final ImageOptions options;
+    private final EmbeddedSecrets secrets;
     private volatile Optional<Container> preparing = Optional.empty();
     private volatile Optional<ContainerHealth> health = Optional.empty();
     /** The node's own, in the run's network. */
@@ -51,6 +56,7 @@ final class ImageProgram implements Program {
         this.run = run;
         this.code = run.code();
         this.options = code.options().image();
+        this.secrets = EmbeddedSecrets.of(options, code.grant().secrets());
     }
 
     @Override
@@ -86,8 +92,10 @@ final class ImageProgram implements Program {
     }
 
     private ImageLaunch launch(ImageConfig image, ContainerFiles files, RunIdentity.Admission admission) {
-        Stream.of(options.process().entrypoint(), code.options().command(), options.health().command())
-                .forEach(words -> Launch.refuseSecretsIn(words, code));
+        if (!options.container().embedsSecrets()) {
+            Stream.of(options.process().entrypoint(), code.options().command(), options.health().command())
+                    .forEach(words -> Launch.refuseSecretsIn(words, code));
+        }
         Map<String, String> defaults = new HashMap<>(files.variables());
         run.environment().trust().ifPresent(any -> defaults.putAll(ContainerFiles.TRUST.variables()));
         Launch.addDefaultsOfCloud(defaults, code);
@@ -99,19 +107,35 @@ final class ImageProgram implements Program {
         given.putAll(ApplicationLaunch.variables(code.options()));
         RoleOptions role =
                 ApplicationLaunch.withJavaOptions(code.options(), code.memoryMib(), given, code.grant().secrets().keySet());
-        return ImageLaunch.of(image, role, code.arguments(), defaults, given);
+        return ImageLaunch.of(image, role, code.arguments(), defaults, given, secrets);
     }
 
     private void furnish(ContainerFiles files) throws IOException, InvalidPackageException, InterruptedException {
         if (run.environment().trust().isPresent()) {
             files.trust(run.environment().trust().get());
         }
+        if (options.container().nodeTimeZone()) {
+            files.setTimeZone(NodeTimeZone.find());
+        }
         for (Map.Entry<String, String> file : options.files().entrySet()) {
-            Path tree = run.files().treeOf(code, run.stopping());
-            if (!RunFiles.none(tree).has(PackageFiles.resolve(tree, "./" + file.getValue()))) {
-                throw new FileNotFoundException("the package has no '" + file.getValue() + "'");
-            }
-            files.mountReadOnly(file.getKey(), tree, file.getValue());
+            furnish(files, file.getKey(), run.files().treeOf(code, run.stopping()), file.getValue());
+        }
+    }
+
+    private void furnish(ContainerFiles files, String path, Path tree, String inPackage) throws IOException {
+        Path source = PackageFiles.resolve(tree, "./" + inPackage);
+        if (!RunFiles.none(tree).has(source)) {
+            throw new FileNotFoundException("the package has no '" + inPackage + "'");
+        }
+        boolean mayHaveSecrets =
+                !secrets.isEmpty() && Files.isRegularFile(source) && Files.size(source) <= EmbeddedSecrets.MAX_FILE_BYTES;
+        Optional<byte[]> rendered = mayHaveSecrets ? secrets.inFile(inPackage, Files.readAllBytes(source)) : Optional.empty();
+        if (FirstContents.of(code.options()).containsKey(path)) {
+            files.setFirstContent(path, tree, inPackage);
+        } else if (rendered.isPresent()) {
+            files.mountRendered(path, rendered.get(), Files.isExecutable(source));
+        } else {
+            files.mountReadOnly(path, tree, inPackage);
         }
     }
 
@@ -125,7 +149,7 @@ final class ImageProgram implements Program {
         }
         WriteWatch.Run watched = run.files().writes().watch(code, Optional.of(files.upper()));
         try (watched; ResourceConsumer consumer = run.resources().admit(code.key(), code.options().sizing().resources())) {
-            start(container, launch, consumer);
+            start(container, launch, files, consumer);
             if (code.kind() != RoleKind.JOB && !launch.health().command().isEmpty()) {
                 health = Optional.of(
                         new ContainerHealth(container, launch.health(), code.errorMask(), run.volumes()::pausedNanos));
@@ -141,10 +165,11 @@ final class ImageProgram implements Program {
         return command.isEmpty() ? launch.arguments() : Stream.concat(profileWrapper.stream(), command.stream()).toList();
     }
 
-    private void start(Container container, ImageLaunch launch, ResourceConsumer consumer)
+    private void start(Container container, ImageLaunch launch, ContainerFiles files, ResourceConsumer consumer)
             throws IOException, InterruptedException {
         ProcessHandle root = container.leader().toHandle();
         SandboxLimits limits = consumer.sandboxed(SandboxKind.CONTAINER, code.grant().project());
+        files.mountTmpfs(options.container().tmpfs(), limits.tmpfsBytes());
         consumer.enter(root, root);
         if (run.interactive()) {
             container.stayIdle();

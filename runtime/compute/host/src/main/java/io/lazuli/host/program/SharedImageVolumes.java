@@ -24,28 +24,34 @@ record SharedImageVolumes(CodeSpec code, NetworkNamespace network, ContainerFile
 
     /** See {@link io.lazuli.host.volume.InstanceVolumes.User#prepareShared}. */
     void prepare(VolumeMount mount, Path volume, boolean empty, Supplier<List<Member>> members) throws IOException {
-        if (empty || own.belongsToNode(volume)) {
+        boolean fromPackage = empty && own.copyFirstContent(mount, volume);
+        boolean needsFiles = empty && !fromPackage;
+        if (needsFiles || own.belongsToNode(volume)) {
             List<Member> all = Stream.concat(members.get().stream(), Stream.of(new Member(code.options().image(), mount)))
                     .filter(member -> !member.image().digest().isEmpty()).distinct().toList();
             for (Member member : all) {
-                if (empty ? own.isEmpty(volume) : own.belongsToNode(volume)) {
-                    offer(member, volume, empty);
+                if (needsFiles ? own.isEmpty(volume) : own.belongsToNode(volume)) {
+                    withImageOf(member, fromPackage ? files -> files.claim(member.mount(), volume)
+                            : files -> files.offer(member.mount(), volume, empty));
                 }
             }
         }
         own.adoptFilesOfNode(volume);
     }
 
-    private void offer(Member member, Path volume, boolean empty) throws IOException {
+    private interface Step {
+        void run(ContainerFiles files) throws IOException;
+    }
+
+    private void withImageOf(Member member, Step step) throws IOException {
         if (member.image().equals(code.options().image())) {
-            own.offer(member.mount(), volume, empty);
+            step.run(own);
             return;
         }
         Path directory = Files.createTempDirectory(code.place().workDirectory().toAbsolutePath(), "member-");
         try (UnpackedImage image = code.grant().containers().orElseThrow().open(code.grant().project(), member.image());
                 Container container = new Container(network, directory)) {
-            container.mount(image, code.key(), member.image(), List.of(), network.resolverConfiguration())
-                    .offer(member.mount(), volume, empty);
+            step.run(container.mount(image, code.key(), member.image(), List.of(), network.resolverConfiguration()));
         }
     }
 }

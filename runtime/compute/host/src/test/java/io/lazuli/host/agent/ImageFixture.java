@@ -21,6 +21,7 @@ import io.lazuli.spec.instance.InstanceState;
 import io.lazuli.spec.instance.InstanceStatus;
 import io.lazuli.spec.instance.StorageAccess;
 import io.lazuli.spec.instance.Tenancy;
+import io.lazuli.spec.role.ContainerOptions;
 import io.lazuli.spec.role.ImageHealth;
 import io.lazuli.spec.role.ImageOptions;
 import io.lazuli.spec.role.ImageProcess;
@@ -35,6 +36,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +67,8 @@ abstract class ImageFixture extends AgentFixture {
     ImageProcess process = ImageProcess.OF_IMAGE;
     ImageHealth health = ImageHealth.OF_IMAGE;
     Map<String, String> files = Map.of();
+    ContainerOptions container = ContainerOptions.NONE;
+    Map<String, String> settings = Map.of();
     String architecture = TestImage.ARCHITECTURE;
     private long generation;
 
@@ -72,6 +76,10 @@ abstract class ImageFixture extends AgentFixture {
     void pack(@TempDir Path shared) throws Exception {
         Path app = Files.createDirectories(shared.resolve("app/conf")).getParent();
         Files.writeString(app.resolve("conf/site"), "packed\n");
+        Files.createDirectories(app.resolve("seed/empty"));
+        Files.writeString(app.resolve("seed/tool"), "#!/bin/sh\ncat <<'END'\n<$(secret:TOKEN)>\nEND\n");
+        Files.setPosixFilePermissions(app.resolve("seed/tool"), PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.createSymbolicLink(app.resolve("seed/link"), Path.of("empty"));
         Files.writeString(app.resolve("Procfile"), "work: sleep 1\n");
         jar = Packer.pack(app, shared).file();
         digest = digestOf(jar);
@@ -101,8 +109,9 @@ abstract class ImageFixture extends AgentFixture {
 
     InstanceSpec spec() {
         ImageOptions ofImage = new ImageOptions("test", image.digest(), Map.of(architecture, image.digest()),
-                kind == RoleKind.WEB ? 8080 : 0, process, health, files, false, List.of("my_alias"), List.of());
-        return new InstanceSpec(InstanceKey.parse(KEY), ++generation, digest, kind, "", Isolation.PROCESS, Map.of(),
+                kind == RoleKind.WEB ? 8080 : 0, process, health, files, false, List.of("my_alias"), List.of(), List.of(), "",
+                container);
+        return new InstanceSpec(InstanceKey.parse(KEY), ++generation, digest, kind, "", Isolation.PROCESS, settings,
                 NEVER_MILLIS, 64, options.withImage(ofImage)).withSecrets(Map.of("TOKEN", new SecretRef("token", 1)));
     }
 

@@ -84,6 +84,6 @@ class ImageLaunchTest {
     private ImageLaunch launch(String... command) {
         RoleOptions role = new RoleOptions(List.of(command), "", 0, 0, List.of(), true)
                 .withImage(new ImageOptions("", "", Map.of(), 80, process, health, Map.of(), false, List.of(), List.of()));
-        return ImageLaunch.of(IMAGE, role, List.of(), Map.of("HOME", "/"), settings);
+        return ImageLaunch.of(IMAGE, role, List.of(), Map.of("HOME", "/"), settings, EmbeddedSecrets.NONE);
     }
 }
