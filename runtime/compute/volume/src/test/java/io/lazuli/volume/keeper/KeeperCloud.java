@@ -59,6 +59,7 @@ final class KeeperCloud implements Clock, AutoCloseable {
     final FormatLevel level;
     VolumeLayout layout = new VolumeLayout(KEY.deployment(), "default", 1, List.of(), false);
     boolean storageWorks = true;
+    boolean seedIsCutShort;
     /** Unless a test changes it, volumes are those of an earlier release, whose lengths count. */
     Supplier<UUID> ids = UUID::randomUUID;
     private final Path directory;
@@ -163,6 +164,10 @@ final class KeeperCloud implements Clock, AutoCloseable {
 
         @Override
         public void seed(VolumeMount mount, Path empty) throws IOException {
+            if (seedIsCutShort) {
+                Files.writeString(empty.resolve("half"), "");
+                throw new IOException("the copy was cut short");
+            }
             Files.writeString(empty.resolve("page"), "seed");
         }
 

@@ -84,6 +84,20 @@ class VolumeKeeperTest {
     }
 
     @Test
+    void aFirstContentThatWasCutShortIsCopiedAnew(@TempDir Path directory) throws Exception {
+        try (KeeperCloud fresh = new KeeperCloud(directory)) {
+            KeeperCloud.Node node = fresh.node("only");
+            fresh.seedIsCutShort = true;
+            assertThrows(IOException.class, () -> node.run(version(1)));
+            node.crash();
+            fresh.seedIsCutShort = false;
+            node.settle();
+            assertEquals("seed", node.program.read());
+            assertFalse(Files.exists(node.program.attachment.directoryOf(DATA).resolve("half")));
+        }
+    }
+
+    @Test
     void changesAreStoredEachMinuteAndAnIdleProgramIsNotPaused() throws Exception {
         after(59);
         assertEquals("seed", newest());
