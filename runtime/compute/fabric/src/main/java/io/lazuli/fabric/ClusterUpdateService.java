@@ -424,13 +424,14 @@ final class ClusterUpdateService implements UpdateService {
                 .toList());
     }
 
-    /** The controller may note how a first version has started while the next is checked. That is no reason to refuse it. */
+    /** The controller may note a first start or a done copy while the next version is checked. That is no reason to refuse it. */
     private CompletionStage<Accepted> despiteNote(
             DeploymentState state, Function<DeploymentState, CompletionStage<Accepted>> work) {
         return work.apply(state).exceptionallyCompose(failure ->
-                (state.versions().unjudgedFirst().isPresent() || state.versions().firstStart().isPresent())
+                (state.versions().unjudgedFirst().isPresent() || state.versions().firstStart().isPresent()
+                        || state.roles().stream().anyMatch(RoleSpec::mayFinish))
                 && Failures.cause(failure) instanceof FabricException known && known.code() == FabricErrorCode.UPDATE_CONFLICT
-                ? anyState(state.name()).thenCompose(now -> now.hasOnlyNotedFirstStartSince(state) ? work.apply(now)
+                ? anyState(state.name()).thenCompose(now -> now.hasOnlyNotedFirstStartSince(state) ? despiteNote(now, work)
                         : CompletableFuture.failedStage(failure))
                 : CompletableFuture.failedStage(failure));
     }

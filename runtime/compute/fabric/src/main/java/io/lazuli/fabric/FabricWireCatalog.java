@@ -35,6 +35,7 @@ import io.lazuli.fabric.deployment.DeploymentPreconditions;
 import io.lazuli.fabric.deployment.DeploymentReply;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.DoneCopy;
 import io.lazuli.fabric.deployment.EndedNode;
 import io.lazuli.fabric.deployment.FirstStart;
 import io.lazuli.fabric.deployment.Footprint;
@@ -162,6 +163,8 @@ public final class FabricWireCatalog implements WireCatalog {
                 .message(2801, DeploymentRequest.SetStagedShare.class)
                 .message(2830, FirstStart.class)
                 .message(2831, DeploymentRequest.NoteReadyRoles.class)
-                .message(2832, DeploymentRequest.KeepUpdate.class);
+                .message(2832, DeploymentRequest.KeepUpdate.class)
+                .message(2833, DoneCopy.class)
+                .message(2834, DeploymentRequest.NoteDone.class);
     }
 }

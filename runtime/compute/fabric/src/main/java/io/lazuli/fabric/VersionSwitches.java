@@ -5,7 +5,6 @@ import io.lazuli.fabric.api.BuildOptions;
 import io.lazuli.fabric.api.BuildOrigin;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
-import io.lazuli.fabric.api.FabricService.InstancePhase;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.HistoryEntry.Cause;
 import io.lazuli.fabric.api.Overrides;
@@ -203,7 +202,7 @@ record VersionSwitches(ClusterUpdateService updates, VersionPreparer preparer, F
                 replyTo -> new Controller.ListInstances(Optional.of(state.name()), replyTo)).thenAccept(listed -> {
                     TreeSet<String> lacking = state.desiredCopies().stream().filter(copy -> copy.use() == DesiredCopy.Use.STAGED)
                             .map(copy -> copy.spec().key().role()).collect(Collectors.toCollection(TreeSet::new));
-                    listed.instances().stream().filter(info -> info.staged() && info.phase() == InstancePhase.READY)
+                    listed.instances().stream().filter(info -> info.staged() && info.phase().isReadyOrDone())
                             .forEach(info -> lacking.remove(info.key().role()));
                     if (!lacking.isEmpty()) {
                         throw new FabricException(FabricErrorCode.UPDATE_CONFLICT, "the staged role '" + lacking.first()

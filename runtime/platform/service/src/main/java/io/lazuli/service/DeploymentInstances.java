@@ -23,6 +23,10 @@ public interface DeploymentInstances {
             return state.equals("Ready");
         }
 
+        public boolean isDone() {
+            return state.equals("Done");
+        }
+
         public boolean isFailed() {
             return state.equals("Failed");
         }

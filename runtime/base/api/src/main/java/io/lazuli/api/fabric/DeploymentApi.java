@@ -152,11 +152,13 @@ public final class DeploymentApi {
      * @param state such as {@code Pending}, {@code Ready} or {@code Cycling}
      * @param cpuMillicores thousandths of a core that its processes use; null if that is not known, as with the next
      * @param sharedBy how many instances have equal shares of one role host's use; null unless there are several
+     * @param done true if its program has exited with 0 and is not restarted, and else null. It then has no node, and the state
+     *     {@code Ready}, so that clients which wait for that state go on
      */
     public record Instance(
             @Omittable Integer version, String deployment, String role, int index, @Nullable String node, @Nullable Long pid,
             String state, int restartCount, long sinceMillis, String lastError, @Omittable Integer cpuMillicores,
-            @Omittable Long residentBytes, @Omittable Integer sharedBy) {
+            @Omittable Long residentBytes, @Omittable Integer sharedBy, @Omittable Boolean done) {
 
         /** How {@code lastError} begins after a run that did not become Ready in time. */
         public static final String START_TIMEOUT_EXCEEDED = "exceeded 'start-timeout'";
@@ -165,6 +167,23 @@ public final class DeploymentApi {
         public static final String CANNOT_MOVE = "cannot move: ";
         /** Begins the last error of an instance that waits for a role on which it depends. */
         public static final String AWAITS_ROLE = "waiting for role '";
+
+        /** One that is not done. */
+        public Instance(Integer version, String deployment, String role, int index, String node, Long pid, String state,
+                int restartCount, long sinceMillis, String lastError, Integer cpuMillicores, Long residentBytes,
+                Integer sharedBy) {
+            this(version, deployment, role, index, node, pid, state, restartCount, sinceMillis, lastError, cpuMillicores,
+                    residentBytes, sharedBy, null);
+        }
+
+        public boolean hasFinished() {
+            return Boolean.TRUE.equals(done);
+        }
+
+        /** The state for people, which may be {@code Done}. */
+        public String shownState() {
+            return hasFinished() ? "Done" : state;
+        }
 
         /** {@code role/index}, which names it within its deployment. */
         public String shortName() {

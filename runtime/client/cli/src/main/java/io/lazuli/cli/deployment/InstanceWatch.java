@@ -81,7 +81,7 @@ final class InstanceWatch {
 
     private static String progress(Deployment deployment, List<Instance> instances) {
         Map<String, Integer> states = new TreeMap<>();
-        instances.forEach(instance -> states.merge(instance.state(), 1, Integer::sum));
+        instances.forEach(instance -> states.merge(instance.shownState(), 1, Integer::sum));
         String trouble = instances.stream().filter(instance -> instance.node() != null && !instance.lastError().isEmpty())
                 .filter(instance -> !Set.of("Ready", "Stopping").contains(instance.state())).findFirst()
                 .map(instance -> "; " + instance.shortName() + ": " + instance.lastError()).orElse("");

@@ -108,7 +108,7 @@ public final class PsCommand extends CloudCommand {
             boolean mixed = instance.version() != null && versions.get(instance.deployment()).size() > 1;
             List<Object> row = new ArrayList<>(List.of(
                     instance.deployment() + "/" + instance.shortName(),
-                    instance.state() + (mixed ? "(v" + instance.version() + ")" : ""),
+                    instance.shownState() + (mixed ? "(v" + instance.version() + ")" : ""),
                     Objects.requireNonNullElse(instance.node(), "-"),
                     instance.pid() == null || instance.pid() == 0 ? "-" : instance.pid(), instance.restartCount(),
                     instance.sinceMillis() == 0 ? "-" : Age.of(nowMillis - instance.sinceMillis())));

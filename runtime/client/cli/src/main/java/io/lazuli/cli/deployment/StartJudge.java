@@ -141,6 +141,9 @@ final class StartJudge {
     }
 
     private long minReadyMillis(Instance instance, Set<String> workers) {
+        if (instance.hasFinished()) {
+            return 0;
+        }
         long usualMillis = policy.minReadyMillis() != null ? policy.minReadyMillis()
                 : workers.contains(instance.role()) && !provenRoles.contains(instance.role()) ? WORKER_READY_MILLIS : 0;
         return Math.max(usualMillis, instance.restartCount() > 0 ? READY_AFTER_CRASH_MILLIS : 0);

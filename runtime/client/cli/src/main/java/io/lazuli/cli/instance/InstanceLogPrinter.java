@@ -33,10 +33,10 @@ public final class InstanceLogPrinter {
         this.deployment = deployment;
     }
 
-    /** Each as {@code ROLE/INDEX}. */
+    /** Each as {@code ROLE/INDEX}. One that is done is left out while the node with its log is away. */
     List<String> instances() {
         return admin.call(DeploymentApi.INSTANCES, ListInstances.of(deployment)).instances().stream()
-                .map(Instance::shortName).distinct().toList();
+                .filter(one -> !one.hasFinished() || hasLog(one.shortName())).map(Instance::shortName).distinct().toList();
     }
 
     /** Whether the cloud knows where the log of this instance is, which need not run any more. */

@@ -54,7 +54,7 @@ final class InfoText {
         if (info.history() != null) {
             addVersions(info.history().value());
         }
-        addSection("Roles", deployment.roles().stream().filter(role -> !DeploymentInfo.isJob(role)).map(InfoText::role).toList(),
+        addSection("Roles", deployment.roles().stream().filter(role -> !DeploymentInfo.isJob(role)).map(this::role).toList(),
                 "ps " + name);
         addSection("Addresses", addresses(), "info " + name + " --json");
         addSection("Volumes", volumes(), "volume list " + name);
@@ -106,9 +106,12 @@ final class InfoText {
         addRest(findings.size() - MAX_TROUBLES, "info " + name + " --json");
     }
 
-    private static String role(Deployment.Role role) {
+    private String role(Deployment.Role role) {
+        long done = Reply.values(info.instances()).stream().filter(one -> one.hasFinished() && one.role().equals(role.name()))
+                .count();
         return role.name() + ": " + role.kind() + " role, "
-                + (role.instances() == 0 ? "no instances" : role.ready() + " of " + role.instances() + " ready")
+                + (role.instances() == 0 ? "no instances" : done == role.instances() ? "done"
+                        : role.ready() + " of " + role.instances() + (done == 0 ? " ready" : " ready or done"))
                 + (role.scaling() == null ? "" : ", scale rule " + role.scaling().rule().min() + " to "
                         + role.scaling().rule().max() + " (" + role.scaling().mode() + ")")
                 + (role.image() == null ? "" : ", image " + ImageText.of(role.image()));

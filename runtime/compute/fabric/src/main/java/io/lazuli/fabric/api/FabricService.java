@@ -329,7 +329,14 @@ public interface FabricService {
         PENDING,
         STARTING, READY, STOPPING, STOPPED, CYCLING, FAILED, UNHEALTHY,
         /** Its node does not answer; it may be running. */
-        UNREACHABLE;
+        UNREACHABLE,
+        /** Its program has completed its work, and it has no node. From the format level {@code COMPOSE} on. */
+        DONE;
+
+        /** Whether the instance is as it shall be. */
+        public boolean isReadyOrDone() {
+            return this == READY || this == DONE;
+        }
 
         /** The word for people, e.g. {@code Ready}. */
         public String word() {

@@ -97,6 +97,10 @@ final class Agents {
         if (agent.isPresent()) {
             return new ControllerReply.Located(agent.get());
         }
+        if (fleet.doneCopy(instance).isPresent()) {
+            return new Refused(FabricErrorCode.INSTANCE_NOT_FOUND,
+                    "instance " + instance + " is done, and its log is on a node that is away");
+        }
         return fleet.wants(instance)
                 ? new Refused(FabricErrorCode.INSTANCE_NOT_RUNNING,
                         "instance " + instance + " is not running on any node that answers; 'lazuli ps' shows why")

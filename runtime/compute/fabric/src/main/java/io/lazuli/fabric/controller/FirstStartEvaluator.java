@@ -25,7 +25,7 @@ record FirstStartEvaluator(long defaultStartTimeoutMillis) {
             DeploymentState state, Function<InstanceSpec, CopyObservation> observations, long nowMillis) {
         return state.versions().unjudgedFirst()
                 .flatMap(first -> first.error().isEmpty() ? failure(state, observations, nowMillis)
-                        : Optional.of("").filter(none -> hasComeUp(state.desiredInstances(), observations, nowMillis)))
+                        : Optional.of("").filter(none -> hasComeUp(state, observations, nowMillis)))
                 .map(error -> new DeploymentRequest.NoteFirstStart(state.revision(), error));
     }
 
@@ -53,8 +53,10 @@ record FirstStartEvaluator(long defaultStartTimeoutMillis) {
     }
 
     private static boolean hasComeUp(
-            List<InstanceSpec> instances, Function<InstanceSpec, CopyObservation> observations, long nowMillis) {
-        return !instances.isEmpty() && instances.stream().allMatch(spec -> observations.apply(spec).status()
+            DeploymentState state, Function<InstanceSpec, CopyObservation> observations, long nowMillis) {
+        List<InstanceSpec> instances = state.desiredInstances();
+        boolean hasAny = !instances.isEmpty() || state.desiredCopies().stream().anyMatch(DesiredCopy::isDone);
+        return hasAny && instances.stream().allMatch(spec -> observations.apply(spec).status()
                 .filter(status -> status.state() == InstanceState.READY)
                 .filter(status -> nowMillis - status.sinceMillis() >= MIN_READY_MILLIS).isPresent());
     }

@@ -7,9 +7,11 @@ import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.controller.Reconciler.Plan;
 import io.lazuli.fabric.deployment.CallableRoles;
 import io.lazuli.fabric.deployment.DeploymentInfos;
+import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
 import io.lazuli.fabric.deployment.DesiredCopy;
+import io.lazuli.fabric.deployment.DoneCopy;
 import io.lazuli.fabric.deployment.WebRoles;
 import io.lazuli.fabric.job.JobCoordinators;
 import io.lazuli.fabric.job.VolumeSite;
@@ -217,10 +219,10 @@ final class Fleet {
         return Set.copyOf(silent);
     }
 
-    /** What shall run: an instance that is barred for having ended nodes runs nowhere. */
+    /** What shall run: an instance that is done, or is barred for having ended nodes, runs nowhere. */
     private Stream<InstanceSpec> desired() {
         return deployments.values().stream().flatMap(state -> state.desiredCopies().stream())
-                .filter(copy -> !copy.isBarred()).map(DesiredCopy::spec);
+                .filter(copy -> !copy.isBarred() && !copy.isDone()).map(DesiredCopy::spec);
     }
 
     /** Makes the plan for all that is known now. */
@@ -400,11 +402,17 @@ final class Fleet {
                 .filter(there -> there.getValue().containsKey(key)).map(Map.Entry::getKey).findFirst());
     }
 
-    /** As {@link #nodeOf}. For a role at zero it is the node on which the instance ran last. */
+    /** As {@link #nodeOf}. For a done instance and a role at zero it is the node on which the instance ran last. */
     Optional<NodeId> nodeOfLog(InstanceKey key) {
         return nodeOf(key).or(() -> lastNodes.of(key).filter(node -> Optional.ofNullable(deployments.get(key.deployment()))
                 .filter(state -> state.phase() == Phase.ACTIVE).flatMap(state -> state.current().role(key.role()))
-                .filter(Fleet::isAtZero).isPresent()));
+                .filter(Fleet::isAtZero).isPresent()))
+                .or(() -> doneCopy(key).map(done -> new NodeId(done.node())));
+    }
+
+    Optional<DoneCopy> doneCopy(InstanceKey key) {
+        return deployment(key.deployment()).desiredCopies().stream().filter(copy -> copy.spec().key().equals(key))
+                .flatMap(copy -> copy.done().stream()).findFirst();
     }
 
     /** Those of roles that are at zero or have a scale rule, which shall start fast. Older deployments come first. */
@@ -434,6 +442,19 @@ final class Fleet {
                 .map(spec -> new PeerInfo(spec.key(), plan.placement().get(spec.key()).value(),
                         sighting(spec).status().map(InstanceStatus::state).orElse(InstanceState.STARTING)))
                 .toList();
+    }
+
+    /** The note for one copy that its node reports as done, and that the deployment has yet to store. */
+    Optional<DeploymentRequest> doneNote(DeploymentState state) {
+        if (state.allVersions().flatMap(version -> version.roles().stream()).noneMatch(RoleSpec::mayFinish)) {
+            return Optional.empty();
+        }
+        return state.desiredCopies().stream().filter(copy -> copy.spec().mayFinish() && !copy.isDone())
+                .map(copy -> sighting(copy.spec()))
+                .flatMap(seen -> seen.status().filter(status -> status.state() == InstanceState.DONE).stream()
+                        .map(status -> new DoneCopy(status.key().role(), status.key().index(), status.generation(),
+                                seen.node().orElseThrow().value(), status.sinceMillis())))
+                .findFirst().map(DeploymentRequest.NoteDone::new);
     }
 
     /** What is known of a copy on the node where it is placed. */

@@ -70,6 +70,10 @@ final class InstanceInfos {
             return new InstanceInfo(key, Optional.empty(), Optional.empty(), InstancePhase.FAILED, 0,
                     copy.endedNodes().getLast().atMillis(), EndedNode.reason(copy.endedNodes()));
         }
+        if (copy.isDone()) {
+            return new InstanceInfo(
+                    key, Optional.empty(), Optional.empty(), InstancePhase.DONE, 0, copy.done().orElseThrow().atMillis(), "");
+        }
         if (observation.node().isEmpty()) {
             return new InstanceInfo(
                     key, Optional.empty(), Optional.empty(), InstancePhase.PENDING, 0, 0, observation.whyUnplaced());
@@ -78,10 +82,15 @@ final class InstanceInfos {
         Optional<InstanceStatus> shown = observation.status().or(() -> others.stream()
                 .filter(other -> other.node().equals(node) && other.status().port() == 0).map(Reported::status).findFirst());
         InstancePhase phase = !observation.reachable() ? InstancePhase.UNREACHABLE
-                : observation.status().map(status -> InstancePhase.valueOf(status.state().name()))
+                : observation.status().map(InstanceInfos::phase)
                         .orElse(shown.isPresent() ? InstancePhase.STOPPING : InstancePhase.STARTING);
         return shown.map(status -> info(status, node, phase))
                 .orElseGet(() -> new InstanceInfo(key, Optional.of(node.value()), Optional.empty(), phase, 0, 0, ""));
+    }
+
+    /** A copy is shown as done only when that is stored. */
+    private static InstancePhase phase(InstanceStatus status) {
+        return status.state() == InstanceState.DONE ? InstancePhase.STOPPING : InstancePhase.valueOf(status.state().name());
     }
 
     private static InstanceInfo info(InstanceStatus status, NodeId node, InstancePhase phase) {

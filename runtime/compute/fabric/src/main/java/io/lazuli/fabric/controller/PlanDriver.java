@@ -83,6 +83,7 @@ final class PlanDriver {
         } else {
             targets.agents().assign(names.epoch(), plan);
             targets.volumes().store(fleet.volumePlan());
+            targets.updates().noteDoneCopies();
             targets.updates().noteFirstStarts();
             targets.jobs().update(fleet.forJobs(names.epoch(), targets.agents().byNode()),
                     names.all().stream().map(fleet::deployment).toList());

@@ -73,6 +73,8 @@ final class ReadyRoleTracker {
                 .collect(Collectors.groupingBy(spec -> spec.key().role())).forEach((role, specs) -> observe(
                         role, specs.getFirst().kind() == RoleKind.WORKER,
                         specs.stream().map(observations).toList(), nowMillis));
+        state.desiredCopies().stream().filter(copy -> copy.version() == state.versions().number() && copy.isDone())
+                .forEach(copy -> provenRoles.add(copy.spec().key().role()));
         provenRoles.removeIf(role -> state.current().role(role).isEmpty());
         unprovenRoles.removeIf(role -> state.current().role(role).isEmpty());
         watchedSinceCreation &= !FirstStart.coverAllRoles(provenRoles, state.current());

@@ -19,11 +19,16 @@ record RoleOutlooks(Fleet fleet, DeploymentState state) {
     Stream<WebRoleInfo> served() {
         List<DesiredCopy> copies = state.desiredCopies();
         return WebRoles.served(state).stream().map(role -> withOutlook(role, copies.stream()
-                .filter(copy -> (copy.use() == DesiredCopy.Use.STAGED) == role.staged()).map(DesiredCopy::spec)
-                .filter(spec -> spec.key().role().equals(role.role())).toList()));
+                .filter(copy -> (copy.use() == DesiredCopy.Use.STAGED) == role.staged())
+                .filter(copy -> copy.spec().key().role().equals(role.role())).toList()));
     }
 
-    private WebRoleInfo withOutlook(WebRoleInfo role, List<InstanceSpec> own) {
+    private WebRoleInfo withOutlook(WebRoleInfo role, List<DesiredCopy> copies) {
+        List<InstanceSpec> own = copies.stream().filter(copy -> !copy.isDone()).map(DesiredCopy::spec).toList();
+        if (own.isEmpty() && !copies.isEmpty()) {
+            return role.withOutlook("its program has exited with code 0; 'lazuli restart " + role.deployment() + "/" + role.role()
+                    + "' starts it again", 0);
+        }
         long gapMillis = own.isEmpty() ? 0 : WebRoles.gapMillis(state, role.role());
         if (gapMillis > 0 && own.stream().allMatch(spec -> failure(spec).isPresent())) {
             return role.withOutlook(failure(own.getFirst()).orElseThrow(), 0);

@@ -75,7 +75,7 @@ final class ScaledRoles {
             case STARTING -> status.failures() > 0;
             case READY -> status.failures() > 0
                     && clock.epochMillis() - status.sinceMillis() < FirstStartEvaluator.MIN_READY_MILLIS;
-            case STOPPING, STOPPED -> false;
+            case STOPPING, STOPPED, DONE -> false;
         };
     }
 }

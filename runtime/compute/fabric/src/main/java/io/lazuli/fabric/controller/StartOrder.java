@@ -115,6 +115,10 @@ final class StartOrder {
                 }
             });
         }
+        state.desiredCopies().stream().filter(copy -> copy.isDone() && copy.use() == DesiredCopy.Use.PRIMARY).forEach(copy -> {
+            notReady.remove(copy.spec().key().role());
+            notStarted.remove(copy.spec().key().role());
+        });
         return new Readiness(state.revision(), notReady, notStarted, awaitingSnapshot);
     }
 }

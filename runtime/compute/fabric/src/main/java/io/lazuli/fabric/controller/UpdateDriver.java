@@ -55,6 +55,11 @@ final class UpdateDriver {
         return !updating.isEmpty();
     }
 
+    /** To be called when nodes have reported, and now and then. A note that is lost is made again then. */
+    void noteDoneCopies() {
+        fleet.deployments().forEach(state -> fleet.doneNote(state).ifPresent(note -> ask(state.name(), note)));
+    }
+
     /** To be called when nodes have reported, and now and then. */
     void noteFirstStarts() {
         trackers.entrySet().removeIf(known -> !isActive(known.getKey()));

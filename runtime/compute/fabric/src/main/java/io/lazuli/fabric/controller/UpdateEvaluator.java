@@ -156,6 +156,10 @@ final class UpdateEvaluator {
         if (copy.isBarred() || (!copy.endedNodes().isEmpty() && update.stage() != UpdateStage.REVERTING)) {
             return bad(copy, copy.endedNodes().getLast().deed(), "");
         }
+        if (copy.isDone()) {
+            provenRoles.add(roleOf(copy));
+            return Verdict.HEALTHY;
+        }
         Watch watch = watches.computeIfAbsent(copy.spec().copy(), id -> new Watch());
         boolean held = observation.whyUnplaced().startsWith(DeploymentApi.Instance.AWAITS_ROLE);
         long heldMillis = watch.held.millis(held, nowMillis);

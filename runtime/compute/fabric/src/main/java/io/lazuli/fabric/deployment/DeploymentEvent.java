@@ -76,6 +76,9 @@ public sealed interface DeploymentEvent extends DurableRecord {
         }
     }
 
+    /** From the format level {@code COMPOSE} on. */
+    record CopyDone(DoneCopy copy) implements DeploymentEvent {}
+
     /** From the format level {@code UPDATES} on. */
     sealed interface UpdateEvent extends DeploymentEvent {}
 

@@ -3,7 +3,6 @@ package io.lazuli.fabric.deployment;
 import io.lazuli.fabric.api.BlobFeed;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
-import io.lazuli.fabric.api.FabricService.InstancePhase;
 import io.lazuli.fabric.api.FabricService.RoleInfo;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
@@ -23,7 +22,7 @@ public final class DeploymentInfos {
         List<RoleInfo> roles = state.productionRoles().stream().map(role -> {
             long ready = instances.stream()
                     .filter(info -> info.key().deployment().equals(state.name()) && info.key().role().equals(role.name()))
-                    .filter(info -> info.phase() == InstancePhase.READY && !info.staged())
+                    .filter(info -> info.phase().isReadyOrDone() && !info.staged())
                     .map(InstanceInfo::key).distinct().count();
             return new RoleInfo(
                     role.name(), role.kind(), role.instances(), (int) ready, role.options().routes(), runs(role.options()),

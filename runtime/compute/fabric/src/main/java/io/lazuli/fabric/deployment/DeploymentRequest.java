@@ -156,6 +156,9 @@ public sealed interface DeploymentRequest extends WireMessage {
         }
     }
 
+    /** The controller's word that a node reports the copy as done. From the format level {@code COMPOSE} on. */
+    record NoteDone(DoneCopy copy) implements DeploymentRequest {}
+
     /** Wants all instances to stop, and the name to become free then. */
     record Remove(Disposal disposal) implements DeploymentRequest {
         public Remove {

@@ -41,7 +41,8 @@ import java.util.stream.Stream;
  * <pre>
  *        Deployed, Restored      RemovalRequested            Removed
  *   ABSENT ──────────▶ ACTIVE ───────────────────▶ REMOVING ─────────▶ ABSENT
- *                       │  ▲ Scaled, InstanceRestarted, InstanceEndedNode, StoppedChanged, {@link UpdateTransitions}, {@link AutoCounts}
+ *                       │  ▲ Scaled, InstanceRestarted, InstanceEndedNode, CopyDone, StoppedChanged,
+ *                       │  │ {@link UpdateTransitions}, {@link AutoCounts}
  *                       └──┘
  * </pre>
  *
@@ -131,6 +132,9 @@ public record DeploymentState(
                     ? Decision.nothing() : Decision.persist(new DeploymentEvent.HoldChanged(wanted.held(), nowMillis));
             case DeploymentRequest.RestartInstance restart -> restart(restart, nowMillis);
             case DeploymentRequest.NoteNodeEnded ended -> note(ended);
+            case DeploymentRequest.NoteDone(DoneCopy copy) ->
+                    desiredCopies().stream().anyMatch(desired -> !desired.isDone() && copy.is(desired.spec()))
+                            ? Decision.persist(new DeploymentEvent.CopyDone(copy)) : Decision.nothing();
             case DeploymentRequest.SetTenancy wanted -> ProjectAssignment.decide(this, wanted, nowMillis);
             case DeploymentRequest.Remove remove when remove.disposal() == Disposal.PURGE && tenure.held() ->
                     disposal == Disposal.PURGE ? Decision.nothing()
@@ -248,6 +252,8 @@ public record DeploymentState(
             }
             case InstanceEndedNode e -> changeCopy(e.role(), e.index(), e.generation(),
                     version -> version.withEndedNode(e.role(), e.index(), new EndedNode(e.node(), e.atMillis(), e.filledDisk())));
+            case DeploymentEvent.CopyDone e ->
+                    next(current(), versions.withDone(Stream.concat(versions.done().stream(), Stream.of(e.copy())).toList()));
             case DeploymentEvent.UpdateStarted e when phase == Phase.ABSENT -> new DeploymentState(
                     Phase.ACTIVE, revision, name, e.requestId(), e.update().target().packageDigest(), e.atMillis(), next, List.of(),
                     Map.of(), Map.of(), Versions.NONE, disposal, false, List.of(), tenure.heldBy(tenancy()),
@@ -334,11 +340,12 @@ public record DeploymentState(
                 versions.update().map(update -> update.withTarget(change.apply(update.target()))), versions.staged().map(change)));
     }
 
-    /** The state after one more event. */
+    /** The state after one more event. After a stop no copy is done any more. */
     DeploymentState next(Version current, Versions others) {
+        Versions known = others.withCurrent(current).withDone(stopped ? List.of() : others.stillDone(current));
         return new DeploymentState(
                 phase, revision + 1, name, requestId, current.packageDigest(), createdAtMillis, deployedRevision, current.roles(),
-                current.generations(), current.endedNodes(), others.withCurrent(current), disposal, stopped,
+                current.generations(), current.endedNodes(), known, disposal, stopped,
                 StopRules.stillMissing(missingSettings, others.unreleased().orElse(current)), tenure, autoscaling, builds, traffic);
     }
 
@@ -354,15 +361,23 @@ public record DeploymentState(
         return revision == deployedRevision + (builds.isPresent() ? 1 : 0);
     }
 
-    /** Whether all that has happened since are notes on how the current version has started, one of each kind at most. */
-    public boolean hasOnlyNotedFirstStartSince(DeploymentState earlier) {
+    /**
+     * Whether all that has happened since are notes: on copies that are done, and on how the current version has started, one of
+     * each kind at most.
+     */
+    public boolean hasOnlyNotedFirstStartSince(DeploymentState before) {
+        DeploymentState earlier = before;
+        for (DoneCopy copy : versions.done()) {
+            earlier = before.versions.done().contains(copy) ? earlier : earlier.apply(new DeploymentEvent.CopyDone(copy));
+        }
         String error = versions.history().stream().filter(entry -> entry.version() == versions.number())
                 .map(HistoryEntry::error).findAny().orElse("");
         DeploymentEvent ofError = new DeploymentEvent.FirstStartNoted(error);
         DeploymentEvent ofRoles = new DeploymentEvent.ReadyRolesNoted(versions.firstStart().map(FirstStart::readyRoles)
                 .orElseGet(() -> roles.stream().map(RoleSpec::name).toList()));
-        return Stream.of(earlier.apply(ofError), earlier.apply(ofRoles), earlier.apply(ofError).apply(ofRoles))
-                .anyMatch(this::equals);
+        return revision != before.revision
+                && Stream.of(earlier, earlier.apply(ofError), earlier.apply(ofRoles), earlier.apply(ofError).apply(ofRoles))
+                        .anyMatch(this::equals);
     }
 
     /** The version that runs use and the next update builds on: the unreleased one if there is one, else the current one. */
@@ -406,19 +421,21 @@ public record DeploymentState(
 
     /** The current version's and those that an update has added, each with the number of its instances at this moment. */
     List<RoleSpec> productionRoles() {
-        Map<String, Long> counts = desiredInstances().stream().collect(Collectors.groupingBy(spec -> spec.key().role(), Collectors.counting()));
+        Map<String, Long> counts =
+                primaryCopies().collect(Collectors.groupingBy(copy -> copy.spec().key().role(), Collectors.counting()));
         return allRoles().stream().filter(role -> roles.contains(role) || counts.containsKey(role.name()))
                 .map(role -> role.withInstances(counts.getOrDefault(role.name(), 0L).intValue())).toList();
     }
 
-    /** All that shall run, barred copies among them; none unless active and started. */
+    /** All that shall run, barred and done copies among them; none unless active and started. */
     public List<DesiredCopy> desiredCopies() {
         if (phase != Phase.ACTIVE || stopped) {
             return List.of();
         }
         Predicate<String> held = AutoCounts.heldRoles(this);
         return copies().stream().filter(copy -> !held.test(copy.spec().key().role()))
-                .map(copy -> new DesiredCopy(owned(copy.spec()), copy.version(), copy.use(), copy.watched(), copy.endedNodes()))
+                .map(copy -> new DesiredCopy(owned(copy.spec()), copy.version(), copy.use(), copy.watched(), copy.endedNodes(),
+                        versions.done().stream().filter(done -> done.is(copy.spec())).findAny()))
                 .toList();
     }
 
@@ -437,9 +454,9 @@ public record DeploymentState(
                 versions.staged().stream().flatMap(staged -> Rollout.web(staged.copies(name), DesiredCopy.Use.STAGED, false))).toList());
     }
 
-    /** The primary copies. */
+    /** The primary copies that are not done. */
     public List<InstanceSpec> desiredInstances() {
-        return primaryCopies().map(DesiredCopy::spec).toList();
+        return primaryCopies().filter(copy -> !copy.isDone()).map(DesiredCopy::spec).toList();
     }
 
     Optional<DesiredCopy> primaryCopy(InstanceKey instance) {

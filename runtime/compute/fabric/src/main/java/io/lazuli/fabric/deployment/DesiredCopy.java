@@ -4,6 +4,7 @@ import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.instance.VolumeVersion;
 import io.lazuli.spec.role.RoleKind;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A copy of an instance that shall run. All copies of an instance are on the same node.
@@ -11,8 +12,10 @@ import java.util.List;
  * @param version of the deployment
  * @param watched whether the update under way depends on its health
  * @param endedNodes that its code has ended by calling exit, or whose disk it has filled
+ * @param done empty unless it has completed its work, and so runs nowhere
  */
-public record DesiredCopy(InstanceSpec spec, int version, Use use, boolean watched, List<EndedNode> endedNodes) {
+public record DesiredCopy(
+        InstanceSpec spec, int version, Use use, boolean watched, List<EndedNode> endedNodes, Optional<DoneCopy> done) {
 
     /** One may be an accident; the second bars the instance, before it ends a third. */
     static final int MAX_ENDED_NODES = 2;
@@ -24,6 +27,15 @@ public record DesiredCopy(InstanceSpec spec, int version, Use use, boolean watch
         /** An instance that overlaps, and so stays until the primary copy is healthy. */
         OUTGOING,
         STAGED
+    }
+
+    /** As a version has it. Only {@link DeploymentState#desiredCopies} knows whether it is done. */
+    public DesiredCopy(InstanceSpec spec, int version, Use use, boolean watched, List<EndedNode> endedNodes) {
+        this(spec, version, use, watched, endedNodes, Optional.empty());
+    }
+
+    public boolean isDone() {
+        return done.isPresent();
     }
 
     /** Whether it runs nowhere until a person restarts or updates it. */

@@ -16,6 +16,7 @@ import io.lazuli.fabric.deployment.DeploymentEvent.UpdateMoved;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateReversed;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateStarted;
 import io.lazuli.fabric.deployment.DeploymentState.Decision;
+import io.lazuli.spec.conf.RoleComparison;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleSpec;
 import java.util.List;
@@ -133,7 +134,7 @@ final class UpdateTransitions {
         }
         List<RoleSpec> goingOn = mayGoOn(current, start).stream()
                 .filter(role -> retried.isEmpty() || retried.get().readyRoles().contains(role.name())).toList();
-        Version target = AutoCounts.carried(state, successor(current, goingOn, start));
+        Version target = AutoCounts.carried(state, withDoneCopies(current, successor(current, goingOn, start), start));
         Update update = new Update(start.cause(), target, start.policy(), UpdateStage.MIGRATING, 0,
                 replaced.map(Update::newEventType).orElse(""), false);
         if (needsMigration(update) && !StopRules.stillMissing(state.missingSettings(), target).isEmpty()) {
@@ -153,6 +154,23 @@ final class UpdateTransitions {
                 .successor(versions.nextNumber(), start.target(), start.cause() == Cause.STAGE, state.revision() + 1);
         return goingOn.stream().anyMatch(RoleSpec::inGroup) && GroupUpdate.changesMember(current, next)
                 ? successor(current, goingOn.stream().filter(role -> !role.inGroup()).toList(), start) : next;
+    }
+
+    /**
+     * A deploy runs the done copies of unchanged roles again. Other changes leave them done, also in a group that starts anew.
+     * Only the generation of the instance changes, so its group goes on.
+     */
+    private Version withDoneCopies(Version current, Version next, DeploymentRequest.StartUpdate start) {
+        boolean deploys = start.cause() == Cause.DEPLOY || start.cause() == Cause.STAGE;
+        Version target = next;
+        for (DoneCopy copy : versions.done().stream().filter(done -> done.isIn(current)).toList()) {
+            RoleSpec old = current.role(copy.role()).orElseThrow();
+            if (next.role(copy.role()).filter(role -> RoleComparison.runAlike(role, old)).isPresent()
+                    && (start.dataOfVersion() == 0 || old.ownVolumes().isEmpty())) {
+                target = target.restarted(copy.role(), copy.index(), deploys ? state.revision() + 1 : copy.generation());
+            }
+        }
+        return target;
     }
 
     /** The roles that keep their instances if they run the same. Data returns to a volume only before a start. */

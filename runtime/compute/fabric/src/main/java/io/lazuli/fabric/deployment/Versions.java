@@ -20,10 +20,11 @@ import java.util.function.UnaryOperator;
  * @param staged empty during an update; a swap has it as its target
  * @param history oldest first; the last entry is that of the update, if there is one
  * @param firstStart empty if a version has come up, or may have
+ * @param done of all versions, in the order of their ends
  */
 public record Versions(
         int number, Overrides overrides, Optional<Update> update, Optional<Version> staged, List<HistoryEntry> history,
-        Optional<FirstStart> firstStart) {
+        Optional<FirstStart> firstStart, List<DoneCopy> done) {
 
     static final int MAX_HISTORY = 10;
     /** However many updates fail: the current version and the one before it. */
@@ -35,10 +36,11 @@ public record Versions(
         history = List.copyOf(history);
         // A node of an earlier version sends none.
         firstStart = Objects.requireNonNullElse(firstStart, Optional.empty());
+        done = done == null ? List.of() : List.copyOf(done);
     }
 
     private Versions(int number, Overrides overrides, List<HistoryEntry> history) {
-        this(number, overrides, Optional.empty(), Optional.empty(), history, Optional.empty());
+        this(number, overrides, Optional.empty(), Optional.empty(), history, Optional.empty(), List.of());
     }
 
     /** Of a deployment that was never updated. */
@@ -76,7 +78,17 @@ public record Versions(
     }
 
     Versions withFirstStart(Optional<FirstStart> other) {
-        return new Versions(number, overrides, update, staged, history, other);
+        return new Versions(number, overrides, update, staged, history, other, done);
+    }
+
+    Versions withDone(List<DoneCopy> others) {
+        return new Versions(number, overrides, update, staged, history, firstStart, others);
+    }
+
+    /** The done copies that one of the versions still has. */
+    List<DoneCopy> stillDone(Version current) {
+        return done.stream().filter(copy -> copy.isIn(current)
+                || update.map(Update::target).or(() -> staged).filter(copy::isIn).isPresent()).toList();
     }
 
     /** Of the version on which the next one builds. */
@@ -86,7 +98,8 @@ public record Versions(
 
     Versions withFirstError(String error) {
         return new Versions(number, overrides, update, staged, history.stream()
-                .map(entry -> entry.version() == number ? entry.ended(entry.outcome(), error) : entry).toList(), firstStart);
+                .map(entry -> entry.version() == number ? entry.ended(entry.outcome(), error) : entry).toList(),
+                firstStart, done);
     }
 
     /** The number of the version that was live before the current one; 0 if there is none. A restart does not count. */
@@ -109,11 +122,11 @@ public record Versions(
     Versions withCurrent(Version current) {
         return new Versions(current.number(), current.overrides(), update, staged, history.stream()
                 .map(entry -> entry.version() == current.number() ? entry.withOverrides(current.overrides()) : entry).toList(),
-                firstStart);
+                firstStart, done);
     }
 
     Versions with(Optional<Update> otherUpdate, Optional<Version> otherStaged) {
-        return new Versions(number, overrides, otherUpdate, otherStaged, history, firstStart);
+        return new Versions(number, overrides, otherUpdate, otherStaged, history, firstStart, done);
     }
 
     Versions started(Update next, String requestId, long atMillis) {
@@ -128,7 +141,7 @@ public record Versions(
         }
         entries.add(new HistoryEntry(target.number(), next.cause(), target.packageDigest(), target.overrides(),
                 List.of(requestId), atMillis, Outcome.RUNNING, "").withOrigin(inheritedOrigin(next)));
-        return new Versions(number, overrides, Optional.of(next), Optional.empty(), entries, firstStart);
+        return new Versions(number, overrides, Optional.of(next), Optional.empty(), entries, firstStart, done);
     }
 
     /** The other causes name their origin themselves. */
@@ -149,6 +162,6 @@ public record Versions(
     Versions withLastEntry(UnaryOperator<HistoryEntry> change) {
         List<HistoryEntry> entries = new ArrayList<>(history);
         entries.add(change.apply(entries.removeLast()));
-        return new Versions(number, overrides, update, staged, entries, firstStart);
+        return new Versions(number, overrides, update, staged, entries, firstStart, done);
     }
 }

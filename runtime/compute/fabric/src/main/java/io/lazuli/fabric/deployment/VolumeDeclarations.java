@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads from a deployment's state which volumes it has. Pure. */
 public final class VolumeDeclarations {
@@ -24,6 +25,8 @@ public final class VolumeDeclarations {
         boolean mayRun = !state.stopped() && (state.versions().number() != 0 || state.update().isPresent());
         List<DeclaredVolumes.Declaration> declarations = new ArrayList<>();
         Map<String, Set<String>> volumeRoles = new HashMap<>();
+        Map<InstanceKey, Boolean> done = state.desiredCopies().stream()
+                .collect(Collectors.toMap(copy -> copy.spec().key(), DesiredCopy::isDone, Boolean::logicalAnd));
         for (RoleSpec role : active ? state.rolesOfAllVersions() : List.<RoleSpec>of()) {
             VolumeOptions volumes = role.options().volumes();
             Set<String> owners = volumeRoles.computeIfAbsent(role.name(), name -> new HashSet<>());
@@ -36,7 +39,8 @@ public final class VolumeDeclarations {
             for (int index = 0; index < Math.max(1, role.instances()); index++) {
                 InstanceKey instance = new InstanceKey(state.name(), role.name(), index);
                 role.ownVolumes().forEach(mount -> declarations.add(new DeclaredVolumes.Declaration(
-                        mount.shared() ? InstanceKey.ofGroup(state.name()) : instance, mount, wanted)));
+                        mount.shared() ? InstanceKey.ofGroup(state.name()) : instance, mount,
+                        wanted && !done.getOrDefault(instance, false))));
             }
         }
         return new DeclaredVolumes(

@@ -58,6 +58,7 @@ final class DurableFormat {
             case DeploymentEvent.HoldChanged e -> "hold-changed/1";
             case InstanceRestarted e -> "instance-restarted/1";
             case InstanceEndedNode e -> "instance-ended-node/1";
+            case DeploymentEvent.CopyDone e -> "copy-done/1";
             case RemovalRequested e -> "removal-requested/1";
             case Removed e -> "removed/1";
             case DeploymentEvent.TenancyChanged e -> "tenancy-changed/1";
@@ -103,6 +104,7 @@ final class DurableFormat {
                     json.put("generation", e.generation());
                 }
             }
+            case DeploymentEvent.CopyDone e -> UpdateFormat.writeDone(json, e.copy());
             case DeploymentEvent.UpdateEvent e -> UpdateFormat.write(json, e);
             case RemovalRequested e -> disposal(json.put("atMillis", e.atMillis()), e.disposal());
             case Removed e -> json.put("atMillis", e.atMillis());
@@ -142,6 +144,7 @@ final class DurableFormat {
             case "instance-ended-node/1" -> new InstanceEndedNode(
                     text(json, "role"), (int) number(json, "index"), text(json, "node"), number(json, "atMillis"),
                     json.path("generation").asLong(), json.path("filledDisk").asBoolean());
+            case "copy-done/1" -> new DeploymentEvent.CopyDone(UpdateFormat.done(json));
             case "removal-requested/1" -> new RemovalRequested(number(json, "atMillis"), disposal(json));
             case "removed/1" -> new Removed(number(json, "atMillis"));
             case "tenancy-changed/1" -> new DeploymentEvent.TenancyChanged(TenancyFormat.tenancy(json), number(json, "atMillis"));

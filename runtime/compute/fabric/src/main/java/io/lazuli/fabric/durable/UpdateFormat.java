@@ -22,6 +22,7 @@ import io.lazuli.fabric.deployment.DeploymentEvent.UpdateKept;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateMoved;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateReversed;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateStarted;
+import io.lazuli.fabric.deployment.DoneCopy;
 import io.lazuli.fabric.deployment.FirstStart;
 import io.lazuli.fabric.deployment.Update;
 import io.lazuli.fabric.deployment.Version;
@@ -121,7 +122,8 @@ final class UpdateFormat {
     /** Nothing for a deployment that is as an earlier release left it. */
     static void writeVersions(ObjectNode owner, Versions versions) {
         if (versions.history().isEmpty() || (versions.history().size() == 1 && versions.number() == 1
-                && versions.overrides().equals(Overrides.UNKNOWN) && versions.firstStart().isEmpty())) {
+                && versions.overrides().equals(Overrides.UNKNOWN) && versions.firstStart().isEmpty()
+                && versions.done().isEmpty())) {
             return;
         }
         ObjectNode json = owner.putObject("versions").put("number", versions.number());
@@ -135,6 +137,17 @@ final class UpdateFormat {
             writeReadyRoles(own, first.readyRoles());
             first.unreleased().ifPresent(version -> writeVersion(own.putObject("unreleased"), version));
         });
+        versions.done().forEach(copy -> writeDone(json.withArrayProperty("done").addObject(), copy));
+    }
+
+    static void writeDone(ObjectNode json, DoneCopy copy) {
+        json.put("role", copy.role()).put("index", copy.index()).put("generation", copy.generation()).put("node", copy.node())
+                .put("atMillis", copy.atMillis());
+    }
+
+    static DoneCopy done(JsonNode json) {
+        return new DoneCopy(text(json, "role"), (int) number(json, "index"), number(json, "generation"), text(json, "node"),
+                number(json, "atMillis"));
     }
 
     static Versions versions(JsonNode json) {
@@ -144,7 +157,8 @@ final class UpdateFormat {
                 (int) number(json, "number"), overrides(json), Optional.ofNullable(json.get("update")).map(UpdateFormat::update),
                 Optional.ofNullable(json.get("staged")).map(UpdateFormat::version), history,
                 Optional.ofNullable(json.get("firstStart")).map(first -> new FirstStart(
-                        readyRoles(first), Optional.ofNullable(first.get("unreleased")).map(UpdateFormat::version))));
+                        readyRoles(first), Optional.ofNullable(first.get("unreleased")).map(UpdateFormat::version))),
+                json.path("done").valueStream().map(UpdateFormat::done).toList());
     }
 
     static void writeEntry(ObjectNode json, HistoryEntry entry) {

@@ -17,6 +17,7 @@ import io.lazuli.fabric.api.BlobFeeds;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
+import io.lazuli.fabric.api.FabricService.InstancePhase;
 import io.lazuli.fabric.api.FabricService.RoleInfo;
 import io.lazuli.fabric.api.FabricService.VolumeForecast;
 import io.lazuli.fabric.api.NodeUses;
@@ -230,10 +231,12 @@ public record DeploymentRoutes(
 
     private static DeploymentApi.Instance instance(InstanceInfo info, Optional<InstanceUse> use) {
         InstanceKey key = info.key();
+        boolean done = info.phase() == InstancePhase.DONE;
+        String state = (done ? InstancePhase.READY : info.phase()).word();
         return new DeploymentApi.Instance(
                 info.version() == 0 ? null : info.version(), key.deployment(), key.role(), key.index(), info.node().orElse(null),
-                info.pid().orElse(null), info.phase().word(), info.restartCount(), info.sinceMillis(), info.lastError(),
+                info.pid().orElse(null), state, info.restartCount(), info.sinceMillis(), info.lastError(),
                 use.map(InstanceUse::cpuMillicores).orElse(null), use.map(InstanceUse::residentBytes).orElse(null),
-                use.map(InstanceUse::sharedBy).filter(count -> count > 1).orElse(null));
+                use.map(InstanceUse::sharedBy).filter(count -> count > 1).orElse(null), done ? true : null);
     }
 }

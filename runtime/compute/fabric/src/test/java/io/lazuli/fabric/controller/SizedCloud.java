@@ -43,7 +43,8 @@ import java.util.stream.Stream;
 
 /**
  * Deployments on simulated nodes of limited size, with the controller's real decisions. A copy takes two ticks to start and two
- * to stop. Each tick checks that no node runs more than it offers, and that no worker runs twice.
+ * to stop. Each tick checks that no node runs more than it offers, and that no worker runs twice. A copy with the setting
+ * {@code ENDS} is done instead of Ready, if it may finish.
  */
 final class SizedCloud {
 
@@ -69,7 +70,8 @@ final class SizedCloud {
         InstanceStatus status(InstanceSpec spec) {
             int age = ages.get(spec);
             InstanceState state = stopping.contains(spec) ? InstanceState.STOPPING
-                    : crashes ? InstanceState.CYCLING : hangs || age < 2 ? InstanceState.STARTING : InstanceState.READY;
+                    : crashes ? InstanceState.CYCLING : hangs || age < 2 ? InstanceState.STARTING
+                    : spec.mayFinish() && spec.settings().containsKey("ENDS") ? InstanceState.DONE : InstanceState.READY;
             return new InstanceStatus(spec.key(), spec.generation(), state, 0, starts.get(spec),
                     crashes ? "no python" : "", 1, spec.kind().overlaps() ? 1 : 0, crashes ? age : 0);
         }
@@ -193,6 +195,7 @@ final class SizedCloud {
                 }
             });
             check();
+            fleet.deployments().forEach(state -> fleet.doneNote(state).ifPresent(note -> ask(state.name(), note)));
             fleet.deploymentsBeingUpdated()
                     .forEach(state -> evaluators.computeIfAbsent(state.name(), any -> new UpdateEvaluator(300_000))
                     .judge(state, fleet::sighting, Optional.empty(), nowMillis)

@@ -100,7 +100,7 @@ public record ServedRole(
             case CYCLING, FAILED -> true;
             // The error alone does not tell: a slow first start has one too.
             case STARTING -> crashed && !instance.lastError().isEmpty();
-            case READY, UNHEALTHY, STOPPING, STOPPED -> false;
+            case READY, UNHEALTHY, STOPPING, STOPPED, DONE -> false;
         };
     }
 

@@ -34,7 +34,7 @@ public final class Upstream {
         static Availability of(InstanceState state) {
             return switch (state) {
                 case READY -> READY;
-                case STARTING, STOPPING, STOPPED, CYCLING, FAILED -> DRAINING;
+                case STARTING, STOPPING, STOPPED, DONE, CYCLING, FAILED -> DRAINING;
                 case UNHEALTHY -> LOST;
             };
         }

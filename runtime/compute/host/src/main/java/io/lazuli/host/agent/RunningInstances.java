@@ -66,6 +66,8 @@ final class RunningInstances {
         List<AssignmentPlan.Held> held = all().map(Running::held).toList();
         AssignmentPlan plan = AssignmentPlan.of(assigned, held, maxInstances);
         plan.toStop().forEach(this::stop);
+        assigned.stream().filter(spec -> spec.options().hasImage() && has(spec.copy()) && !running.get(spec.copy()).stopping())
+                .forEach(spec -> running.get(spec.copy()).instance().tell(new RoleInstance.SetMayFinish(spec.mayFinish())));
         plan.toStart().forEach(this::start);
         long count = assigned.stream().map(InstanceSpec::key).distinct().count();
         if (count > maxInstances) {

@@ -20,6 +20,7 @@ import java.util.List;
  *  FAILED: the next run starts after the longest back-off, and FAILED is shown until one is READY.
  *  UNHEALTHY: it was READY and is failing; READY again when it is ready.
  *  Recycled code is stopped as any other, but is shown as CYCLING, and a next run follows.
+ *  DONE: the program has exited with 0 and may finish. It is STOPPING for a moment before that, and no run follows.
  * </pre>
  *
  * <p>A run is <em>quick</em> if it ended before it had been READY for {@code reset-after}. The back-off doubles with each
@@ -34,6 +35,8 @@ public final class InstanceLife {
     static final int MAX_ERROR_CHARS = 300;
     /** After {@link #crashedAtWork()}, the back-off is at most that after so many quick ends. */
     private static final int MAX_BACKOFF_ENDS_AT_WORK = 3;
+    /** A machine that shuts down signals programs and node at once. The node has this long to notice its own signal. */
+    static final long DONE_AFTER_MILLIS = 2_000;
 
     /** What is to be done next. */
     public sealed interface Step {
@@ -159,6 +162,38 @@ public final class InstanceLife {
         return List.of(new Step.WaitBackoff(failed ? settings.maxBackoffMillis() : backoffMillis(quickEnds)));
     }
 
+    /**
+     * Whether an exit with 0 completes the work of this run. It does not if the run was asked to stop.
+     *
+     * @param mustServe whether it has failed unless it was READY
+     */
+    boolean canFinish(long run, boolean mustServe) {
+        return isWanted(run) && (ready || !mustServe);
+    }
+
+    /** Takes the place of {@link #ended} for a run that has completed its work. */
+    List<Step> completed(long nowMillis) {
+        codeRuns = false;
+        startProblem = "";
+        lastError = "";
+        failures = 0;
+        enter(InstanceState.STOPPING, nowMillis);
+        return List.of(new Step.WaitBackoff(DONE_AFTER_MILLIS));
+    }
+
+    /** The role may not finish any more, so a run follows one that has completed. */
+    List<Step> mustRun(long nowMillis) {
+        if (!hasCompleted()) {
+            return List.of();
+        }
+        enter(InstanceState.CYCLING, nowMillis);
+        return backoffOver(nowMillis);
+    }
+
+    boolean hasCompleted() {
+        return !codeRuns && (state == InstanceState.STOPPING || state == InstanceState.DONE);
+    }
+
     /** The node could not start the run. That is no failure of the code. */
     public List<Step> notStarted(long run, String error, long nowMillis) {
         int before = failures;
@@ -168,6 +203,10 @@ public final class InstanceLife {
     }
 
     public List<Step> backoffOver(long nowMillis) {
+        if (hasCompleted()) {
+            enter(InstanceState.DONE, nowMillis);
+            return List.of();
+        }
         boolean waiting = !codeRuns && (state == InstanceState.CYCLING || state == InstanceState.FAILED);
         if (!waiting) {
             return List.of();
@@ -184,7 +223,7 @@ public final class InstanceLife {
     }
 
     public List<Step> stop(long nowMillis) {
-        if (state == InstanceState.STOPPING || state == InstanceState.STOPPED) {
+        if ((state == InstanceState.STOPPING && codeRuns) || state == InstanceState.STOPPED) {
             return List.of();
         }
         if (!codeRuns) {

@@ -41,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -62,6 +63,9 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
 
     /** Ends the instance for good; {@link Finished} follows within its stop timeout. */
     public record Stop() implements Command {}
+
+    /** The role's key {@code restart}, which may change while the instance runs. */
+    public record SetMayFinish(boolean mayFinish) implements Command {}
 
     private record CodeHeard(CodeEvent event) implements Command {}
 
@@ -143,6 +147,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     /** Of the newest run that has got one. */
     private Optional<Grant> grant = Optional.empty();
     private Mask errorMask = Mask.NONE;
+    private boolean mayFinish;
     private long pid = NO_PID;
     private Runnable reportEnd = () -> { };
 
@@ -152,6 +157,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
         super(context);
         this.timers = timers;
         this.spec = spec;
+        this.mayFinish = spec.mayFinish();
         this.surroundings = surroundings;
         this.agent = agent;
         this.host = host.apply(context);
@@ -240,6 +246,10 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                 boolean nothingRuns = code.isEmpty() && life.state() == InstanceState.STOPPING;
                 yield nothingRuns ? life.ended(life.run(), "", nowMillis) : steps;
             }
+            case SetMayFinish set -> {
+                mayFinish = set.mayFinish();
+                yield mayFinish ? List.of() : life.mustRun(nowMillis);
+            }
             case CodeHeard heard -> onCode(heard.event(), nowMillis);
             case Granted granted -> {
                 if (life.isCurrent(granted.run())) {
@@ -298,6 +308,9 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                 getContext().spawnAnonymous(spawn.supervisor(), ROLE_DISPATCHER);
                 yield List.of();
             }
+            // The signal that ends the node may have ended the program, which must then come back.
+            case BackoffOver _ when life.hasCompleted()
+                    && CoordinatedShutdown.get(getContext().getSystem()).getShutdownReason().isPresent() -> List.of();
             case BackoffOver over -> life.backoffOver(nowMillis);
             case StopTimeout timeout when pauses.isLeft() -> {
                 timers.startSingleTimer(StopTimeout.class, timeout, pauses.spendAll());
@@ -329,6 +342,12 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                     health.hostSilent(heard.silent());
                 }
                 yield List.of();
+            }
+            case CodeEvent.Ended ended
+                    when mayFinish && ended.exitCode() == 0 && life.canFinish(ended.run(), spec.kind() == RoleKind.WEB) -> {
+                forgetRun();
+                log("ended: the program exited with code 0, and has restart = on-failure");
+                yield life.completed(nowMillis);
             }
             case CodeEvent.Ended ended -> {
                 if (ended.crashed() && spec.kind() == RoleKind.WORKFLOW && life.isWanted(ended.run())) {

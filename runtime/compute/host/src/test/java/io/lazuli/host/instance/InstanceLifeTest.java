@@ -29,6 +29,42 @@ class InstanceLifeTest {
     }
 
     @Test
+    void aCompletedRunIsDoneAfterAMomentAndItsEarlierCrashesAreForgotten() {
+        life.ended(1, "no luck", 100);
+        life.backoffOver(1_100);
+        assertEquals(List.of(new Step.WaitBackoff(InstanceLife.DONE_AFTER_MILLIS)), life.completed(1_200));
+        assertEquals(InstanceState.STOPPING, life.state());
+        assertEquals(List.of(), life.backoffOver(3_200));
+        assertEquals(List.of(InstanceState.DONE, 0, ""), List.of(life.state(), life.failures(), life.lastError()));
+        assertEquals(List.of(new Step.Finish()), life.stop(3_300));
+    }
+
+    @Test
+    void aRunThatEndsWithItsNodeIsNeverDone() {
+        life.completed(100);
+        assertEquals(List.of(new Step.Finish()), life.stop(200));
+        life.backoffOver(2_100);
+        assertEquals(InstanceState.STOPPED, life.state());
+    }
+
+    @Test
+    void aRunCannotFinishIfItWasAskedToStopOrHasNeverServed() {
+        assertEquals(List.of(true, false), List.of(life.canFinish(1, false), life.canFinish(1, true)));
+        life.ready(1, 100);
+        assertEquals(List.of(true, true), List.of(life.canFinish(1, false), life.canFinish(1, true)));
+        life.recycle(1, "unhealthy", 200);
+        assertEquals(List.of(false, false), List.of(life.canFinish(1, false), life.canFinish(1, true)));
+    }
+
+    @Test
+    void aDoneInstanceRunsAgainWhenItsRoleMayNotFinishAnyMore() {
+        assertEquals(List.of(), life.mustRun(50));
+        life.completed(100);
+        life.backoffOver(2_100);
+        assertEquals(List.of(new Step.StartCode(2)), life.mustRun(2_200));
+    }
+
+    @Test
     void aCrashIsRestartedAfterABackoffWithItsErrorKept() {
         life.ready(1, 100);
         assertEquals(List.of(new Step.WaitBackoff(1_000)), life.ended(1, "java.lang.IllegalStateException:\n  no\tluck", 200));

@@ -410,6 +410,10 @@ public final class RoleKeyTable {
             ofImage("entrypoint", WORDS.shownBy((key, words) -> Map.of(key, words.isEmpty() ? "[]" : String.join(" ", words))),
                     "A new one drops the image's command; `[]` means none.").in(PROCESS, "entrypoint").with(LIST_BY_HAND)
                     .shownIf(role -> role.options().image().process().replacesEntrypoint()),
+            key("restart", choice(List.of(false, true), "always", "on-failure"),
+                    "With `on-failure` an instance whose program exits with 0 is done until the next deploy.")
+                    .addedTo(PROCESS, "mayFinish", FormatLevel.COMPOSE).with(IN_PLACE)
+                    .only(IMAGES, NO_JOBS.saying("is not for a job, whose runs end anyway; 'retries' repeats a failed one")),
             ofImage(ImageConf.HEALTH_CHECK, KeyType.of("`on`, `off` or a block", ImageConf::healthCheckIsOff, off -> "off"),
                     "The health check that runs beside the program.").in(HEALTH, "disabled"),
             ofImage("health-check.interval", duration(100, DAY), "The time between two checks.")

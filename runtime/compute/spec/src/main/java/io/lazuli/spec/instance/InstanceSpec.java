@@ -131,6 +131,11 @@ public record InstanceSpec(
         return options.identity().signIn().ofDeployment(deploymentCreatedAtMillis);
     }
 
+    /** Whether it has {@code restart = on-failure}. */
+    public boolean mayFinish() {
+        return options.image().process().mayFinish();
+    }
+
     public boolean servesHttp() {
         return options.servesHttp(kind);
     }

@@ -11,7 +11,9 @@ public enum InstanceState {
     /** Ended quickly too many times in a row; still started again, at the longest back-off. */
     FAILED("Failed"),
     /** A web instance that was Ready and fails its health check: it gets no requests. */
-    UNHEALTHY("Unhealthy");
+    UNHEALTHY("Unhealthy"),
+    /** Its program has exited with 0 and is not restarted. It is reported until the deployment has stored that. */
+    DONE("Done");
 
     private final String word;
 

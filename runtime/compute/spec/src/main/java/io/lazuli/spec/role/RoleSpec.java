@@ -115,4 +115,9 @@ public record RoleSpec(
         all.putAll(more);
         return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, plain, instances, options, all);
     }
+
+    /** Whether it has {@code restart = on-failure}. */
+    public boolean mayFinish() {
+        return options.image().process().mayFinish();
+    }
 }

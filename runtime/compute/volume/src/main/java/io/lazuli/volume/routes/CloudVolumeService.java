@@ -7,6 +7,7 @@ import io.lazuli.api.StreamedDownload;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.volume.VolumeApi;
 import io.lazuli.fabric.api.DeclaredVolumes;
+import io.lazuli.fabric.api.FabricService.InstancePhase;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.JobService;
 import io.lazuli.fabric.volume.SnapshotRoot;
@@ -229,7 +230,8 @@ record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricServ
                 && Blocking.await(fabric.instances(Optional.of(instance.deployment()))).stream()
                         .filter(one -> instance.isGroup() ? found.context().mayBeUsedByRunOf(one.key().role(), found.volume())
                                 : one.key().equals(instance))
-                        .anyMatch(one -> one.phase() != FabricService.InstancePhase.STOPPED)) {
+                        .map(FabricService.InstanceInfo::phase)
+                        .anyMatch(phase -> phase != InstancePhase.STOPPED && phase != InstancePhase.DONE)) {
             throw VolumeRequests.conflict("VolumeInUse", found.volume(), "is in use until its instance has stopped; try again");
         }
     }

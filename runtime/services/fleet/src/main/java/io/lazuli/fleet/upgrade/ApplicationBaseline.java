@@ -51,7 +51,8 @@ record ApplicationBaseline(String sha256, boolean recorded, List<Role> roles, Li
         private boolean isSteady(Instance instance, Duration minReady) {
             boolean crashed = instance.restartCount() > 0 && minReady.compareTo(MIN_READY_AFTER_CRASH) < 0;
             long readyMillis = Math.max(0, nowMillis - instance.sinceMillis());
-            return instance.isReady() && readyMillis >= (crashed ? MIN_READY_AFTER_CRASH : minReady).toMillis();
+            return instance.isDone()
+                    || (instance.isReady() && readyMillis >= (crashed ? MIN_READY_AFTER_CRASH : minReady).toMillis());
         }
 
         /** A role with instances of two versions is being updated, and is left out. */

@@ -147,11 +147,12 @@ record Survey(
         Map<String, Failure> failures = new HashMap<>();
         for (InstanceInfo instance : seen) {
             String key = instance.key().toString();
-            boolean recovered = instance.phase() == InstancePhase.READY && nowMillis - instance.sinceMillis() >= RECOVERY_MILLIS;
+            boolean recovered = instance.phase() == InstancePhase.DONE
+                    || (instance.phase() == InstancePhase.READY && nowMillis - instance.sinceMillis() >= RECOVERY_MILLIS);
             boolean fails = switch (instance.phase()) {
                 case CYCLING, FAILED, UNHEALTHY -> true;
                 case STARTING, READY -> !recovered && instance.restartCount() > 0 && !instance.lastError().isEmpty();
-                case PENDING, STOPPING, STOPPED, UNREACHABLE -> false;
+                case PENDING, STOPPING, STOPPED, UNREACHABLE, DONE -> false;
             };
             if (before.containsKey(key) && !recovered) {
                 failures.put(key, before.get(key));

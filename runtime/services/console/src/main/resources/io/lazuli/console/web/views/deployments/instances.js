@@ -55,7 +55,7 @@ export async function instancesTab(view, live) {
         title: 'Instance', cell: instance =>
           [h('span', { class: 'wrap' }, instanceName(instance)), instance.staged && [' ', badge('Staged')]],
       },
-      { title: 'State', cell: instance => h('div', stateBadge(instance.state), lastError(instance)) },
+      { title: 'State', cell: instance => h('div', stateBadge(instance.done ? 'Done' : instance.state), lastError(instance)) },
       { title: 'Since', class: 'nowrap', cell: ({ sinceMillis }) => timeAgo(sinceMillis) },
       { title: 'Node', class: 'nowrap', cell: ({ node, pid }) => h('span', { title: pid && `Process ${pid}` }, node ?? '–') },
       { title: 'Version', align: 'right', cell: ({ version }) => version ?? '–' },

@@ -7,7 +7,7 @@ const SHOWN_DIGEST_CHARS = 12;
 const CODE = { site: 'static site', war: 'WAR' };
 const TONES = {
   Ready: 'ok', Succeeded: 'ok', Starting: 'info', Running: 'info', Pending: 'warn', Unhealthy: 'warn', Cycling: 'warn',
-  Failed: 'bad', Unreachable: 'bad', Lost: 'bad',
+  Failed: 'bad', Unreachable: 'bad', Lost: 'bad', Done: 'ok',
 };
 
 export const deploymentHref = (name, query) => href(['deployments', name], query);

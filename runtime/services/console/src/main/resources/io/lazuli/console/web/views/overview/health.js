@@ -34,7 +34,7 @@ export function healthCard() {
 
 function calm({ status, instances }) {
   const nodes = status.nodes.filter(node => node.state === 'up').length;
-  const ready = instances.filter(instance => instance.state === 'Ready').length;
+  const ready = instances.filter(instance => instance.state === 'Ready' && !instance.done).length;
   const copies = Math.min(...status.groups.map(group => group.replicas.filter(replica => replica.alive).length));
   const parts = [nodes > 0 ? `${plural(nodes, 'node')} up` : 'The cloud serves',
     ready > 0 && `${plural(ready, 'instance')} ready`,
