@@ -7,6 +7,7 @@ import io.lazuli.spec.instance.InstanceState;
 import io.lazuli.spec.instance.InstanceStatus;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +47,8 @@ final class InstanceSamples {
         restarts.keySet().retainAll(states.keySet());
         states.forEach((role, found) -> {
             samples.counter("lazuli.instance.restarts", "Restarts on this node", restarts.get(role), role.labels());
-            for (InstanceState state : InstanceState.values()) {
+            // A done instance leaves its node at once.
+            for (InstanceState state : EnumSet.complementOf(EnumSet.of(InstanceState.DONE))) {
                 samples.gauge("lazuli.instances", "Instances on this node", Collections.frequency(found, state),
                         role.labels("state", state.word()));
             }
