@@ -53,6 +53,10 @@ public final class PackageApi {
 
     public record PackageName(String name) {}
 
-    /** @param requiredByImages the {@code required-settings} of the roles that have an image; absent without such roles */
-    public record DeclaredSettings(Map<String, List<String>> roles, @Omittable Map<String, List<String>> requiredByImages) {}
+    /**
+     * @param requiredByImages the {@code required-settings} of the roles that have an image; absent without such roles
+     * @param routes that the package gives its images, by role or endpoint; absent if there are none
+     */
+    public record DeclaredSettings(Map<String, List<String>> roles, @Omittable Map<String, List<String>> requiredByImages,
+            @Omittable Map<String, List<String>> routes) {}
 }

@@ -37,6 +37,6 @@ class SettingWarningsTest {
 
     private static Optional<String> warning(String role, String name, List<String> declared) {
         return SettingWarnings.of(
-                new SettingWarnings.Key(role, name), new DeclaredSettings(Map.of("web", declared), null), () -> "");
+                new SettingWarnings.Key(role, name), new DeclaredSettings(Map.of("web", declared), null, null), () -> "");
     }
 }

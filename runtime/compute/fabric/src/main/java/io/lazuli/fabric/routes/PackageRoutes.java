@@ -22,6 +22,7 @@ import io.lazuli.spec.conf.InvalidPackageException;
 import io.lazuli.spec.conf.PackageManifest;
 import io.lazuli.spec.conf.RoleQuantities;
 import io.lazuli.spec.packages.PackageSource;
+import io.lazuli.spec.role.Route;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -30,10 +31,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** What the API does with packages, which it names by their digest. */
@@ -132,7 +135,19 @@ public record PackageRoutes(PackageSource packages, FabricService fabric) {
         Map<String, List<String>> required = new LinkedHashMap<>();
         manifest.roles().stream().filter(role -> !role.options().image().digest().isEmpty())
                 .forEach(role -> required.put(role.name(), role.requiredSettings().stream().sorted().toList()));
-        return new PackageApi.DeclaredSettings(roles, required.isEmpty() ? null : required);
+        return new PackageApi.DeclaredSettings(roles, required.isEmpty() ? null : required, routesOfImages(manifest));
+    }
+
+    /** Null if there are none. */
+    private static Map<String, List<String>> routesOfImages(PackageManifest manifest) {
+        Map<String, List<String>> texts = new TreeMap<>();
+        BiConsumer<String, List<Route>> add = (name, routes) -> texts.put(name, routes.stream().map(Route::toString).toList());
+        manifest.roles().stream().filter(role -> role.options().hasImage()).forEach(role -> {
+            add.accept(role.name(), role.options().routes());
+            role.options().network().endpointRoutes().forEach(add);
+        });
+        texts.values().removeIf(List::isEmpty);
+        return texts.isEmpty() ? null : texts;
     }
 
     private static void verify(Path file, String digest) {
