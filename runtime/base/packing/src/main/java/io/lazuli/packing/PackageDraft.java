@@ -114,7 +114,13 @@ public final class PackageDraft {
     }
 
     public void addText(String path, String text) throws PackingException {
-        tree.add(path, Item.File.ofText(text));
+        addText(path, text, false);
+    }
+
+    /** It replaces a file at that path. */
+    public void addText(String path, String text, boolean executable) throws PackingException {
+        Item.File file = Item.File.ofText(text);
+        tree.add(path, executable ? new Item.File(file.bytes(), Item.Mode.EXECUTABLE, 0, file.content()) : file);
     }
 
     /** @param scratch as for {@link Packer#pack} */

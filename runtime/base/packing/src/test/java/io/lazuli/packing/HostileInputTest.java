@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.kernel.CronSchedule;
 import io.lazuli.packing.compose.ComposeException;
 import io.lazuli.packing.compose.ComposeFile;
+import io.lazuli.packing.compose.ComposeOptions;
+import io.lazuli.packing.compose.DeployTarget;
 import io.lazuli.packing.dockerfile.BuildahInputs;
 import io.lazuli.packing.dockerfile.BuildahScript;
 import io.lazuli.packing.dockerfile.Dockerfile;
@@ -92,8 +94,10 @@ class HostileInputTest {
 
         private static String compose(Path directory, String yaml, String env) throws IOException, ComposeException {
             Files.writeString(directory.resolve(".env"), env);
-            return ComposeFile.read(Files.writeString(directory.resolve("compose.yaml"), yaml), Map.of(), List.of(), List.of())
-                    .serviceConf(Optional.empty());
+            return ComposeFile.read(Files.writeString(directory.resolve("compose.yaml"), yaml),
+                    new ComposeOptions(Map.of(), List.of(), List.of(), true, List.of(), List.of(), Optional.empty()),
+                    DeployTarget.UNKNOWN)
+                    .serviceConf();
         }
 
         public static void yamlAnchorsAndMergeKeys(Random random, Path directory) {

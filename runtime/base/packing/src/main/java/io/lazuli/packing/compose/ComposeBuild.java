@@ -64,6 +64,7 @@ public record ComposeBuild(Path context, String dockerfile, Optional<String> inl
             String[] parts = (all.isMapping() ? entry.key() + (entry.isNull() ? "" : "=" + entry.text()) : entry.text())
                     .split("=", 2);
             args.compute(parts[0], (name, before) -> parts.length == 2 ? parts[1] : all.folder().variables().get(name));
+            all.folder().withoutGeneratedValue(args.getOrDefault(parts[0], ""), entry.line());
         });
         return args;
     }

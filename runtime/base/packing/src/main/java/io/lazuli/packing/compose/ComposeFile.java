@@ -23,52 +23,43 @@ import java.util.stream.Stream;
 /** A compose file of which everything can be honoured or ignored. */
 public final class ComposeFile {
 
+    static final String PROJECT_NAME = "COMPOSE_PROJECT_NAME";
+
     private static final int MAX_SERVICES = 100;
     private static final int MAX_NAME_CHARS = 63;
-    private static final String PROJECT_NAME = "COMPOSE_PROJECT_NAME";
     /** It starts only at the first of several blanks, so it takes linear time. */
     private static final Pattern COMMA = Pattern.compile("(?:(?<!\\s)\\s++)?,\\s*+");
     private static final Pattern EXTENSION = Pattern.compile("(?i)\\.ya?ml$");
+    private static final List<String> DEFAULT_NAMES = List.of("compose", "docker-compose");
 
     private final ComposeFolder folder;
-    private final MountedFiles files = new MountedFiles();
+    private final ComposeOptions options;
     private final Map<String, ComposeService> services = new LinkedHashMap<>();
     private final Map<String, ComposeBuild> builds = new TreeMap<>();
+    private final Set<String> leftOut = new HashSet<>();
     private final ServiceGraph graph;
+    private MountedFiles files;
+    private PublicAddresses addresses;
     private Optional<String> name = Optional.empty();
 
-    /** The public role, and the port on which it listens inside. */
-    public record Web(String role, int port) {}
-
-    private ComposeFile(Path file, Map<String, String> environment, List<Path> envFiles, List<String> profiles) {
-        folder = new ComposeFolder(file, environment);
-        folder.diagnostics().attempt(() -> folder.readVariables(envFiles));
-        folder.diagnostics().attempt(() -> readTop(file, profiles));
-        graph = new ServiceGraph(services, folder.diagnostics());
+    private ComposeFile(Path file, ComposeOptions options, DeployTarget target) {
+        this.options = options;
+        folder = new ComposeFolder(file, options.environment(), target);
+        folder.diagnostics().attempt(() -> folder.readVariables(options.envFiles()));
+        folder.diagnostics().attempt(() -> readTop(file));
+        graph = new ServiceGraph(services, leftOut, folder.diagnostics());
     }
 
     public static boolean isYaml(Path file) {
         return EXTENSION.matcher(file.toString()).find();
     }
 
-    /**
-     * Reads the file and what it names beside it. Blocks.
-     *
-     * @param environment the variables of the caller
-     * @param envFiles give further variables; if there are none, {@code .env} does
-     * @param profiles those that are on; if there are none, {@code COMPOSE_PROFILES} names them
-     */
-    public static ComposeFile read(Path file, Map<String, String> environment, List<Path> envFiles, List<String> profiles)
-            throws ComposeException {
-        return read(file, environment, envFiles, profiles, true);
-    }
-
-    /** @param build if not, a service with the key {@code build} runs its {@code image} */
-    public static ComposeFile read(Path file, Map<String, String> environment, List<Path> envFiles, List<String> profiles,
-            boolean build) throws ComposeException {
+    /** Reads the file and what it names beside it. Blocks. */
+    public static ComposeFile read(Path file, ComposeOptions options, DeployTarget target) throws ComposeException {
         try {
-            ComposeFile compose = new ComposeFile(file, environment, envFiles, profiles);
-            compose.readBuilds(build);
+            ComposeFile compose = new ComposeFile(file, options, target);
+            compose.readBuilds(options.build());
+            options.web().ifPresent(ports -> compose.folder.diagnostics().attempt(() -> ports.forEach(compose::checkPort)));
             compose.folder.diagnostics().throwIfRefused();
             compose.folder.budget().end();
             return compose;
@@ -77,14 +68,12 @@ public final class ComposeFile {
         }
     }
 
-    private void readTop(Path file, List<String> profiles) {
+    private void readTop(Path file) {
         YamlValue top = YamlValue.parse(file, folder);
         folder.diagnostics().attempt(() -> readName(top));
-        Stream.of(".override.yaml", ".override.yml").map(end -> Path.of(EXTENSION.matcher(file.toString()).replaceFirst(end)))
-                .filter(Files::exists).forEach(other -> top.warn(other + " is ignored; to use it, " + UnsupportedKeys.FLATTEN));
+        overrideFiles(file).forEach(other -> top.warn(other + " is ignored; to use it, " + UnsupportedKeys.FLATTEN));
         top.get("include").ifPresent(include -> include.refuse("cannot be honoured; " + UnsupportedKeys.FLATTEN));
-        readServices(top, profiles.isEmpty()
-                ? List.of(COMMA.split(folder.variables().getOrDefault("COMPOSE_PROFILES", ""))) : profiles);
+        readServices(top);
         top.forEachKey(entry -> {
             switch (entry.key()) {
                 case "name", "services", "volumes", "configs", "secrets", "include" -> { }
@@ -95,6 +84,14 @@ public final class ComposeFile {
         });
     }
 
+    /** With a file of a default name, Compose takes an override file of any of these names. */
+    private static Stream<Path> overrideFiles(Path file) {
+        String stem = EXTENSION.matcher(file.getFileName().toString()).replaceFirst("");
+        return (DEFAULT_NAMES.contains(stem) ? DEFAULT_NAMES : List.of(stem)).stream()
+                .flatMap(other -> Stream.of(other + ".override.yaml", other + ".override.yml")).map(file::resolveSibling)
+                .filter(Files::exists);
+    }
+
     private void readName(YamlValue top) {
         Optional<String> given = Optional.ofNullable(folder.variables().get(PROJECT_NAME)).filter(text -> !text.isEmpty())
                 .or(() -> top.get("name").map(YamlValue::text)).filter(text -> !text.isEmpty());
@@ -103,13 +100,20 @@ public final class ComposeFile {
         name = given.map(text -> plainName(text, top.get("name").orElse(top).line()));
     }
 
-    private void readServices(YamlValue top, List<String> profiles) {
+    private void readServices(YamlValue top) {
         YamlValue all = top.get("services").orElseThrow(() -> top.line().refusal("a compose file needs the key 'services'"));
         if (all.entries().size() > MAX_SERVICES) {
             throw all.refusal("has more than " + MAX_SERVICES + " entries; make several deployments of them");
         }
-        Set<String> off = new HashSet<>();
+        files = new MountedFiles(folder, options.asVolumes(), top.line());
+        readTemplate(top, withoutLeftOut(all));
+        List<String> profiles = options.profiles().isEmpty()
+                ? List.of(COMMA.split(folder.variables().getOrDefault("COMPOSE_PROFILES", ""))) : options.profiles();
+        Set<String> off = new HashSet<>(leftOut);
         all.forEach(service -> {
+            if (leftOut.contains(service.key())) {
+                return;
+            }
             List<String> own = service.get("profiles").stream().flatMap(list -> list.items().stream())
                     .map(YamlValue::text).toList();
             if (own.isEmpty() || profiles.contains("*") || !Collections.disjoint(own, profiles)) {
@@ -123,6 +127,27 @@ public final class ComposeFile {
         if (off.size() == all.entries().size()) {
             all.refuse("has none to deploy; add one, or turn one on with --profile");
         }
+        services.values().forEach(service -> folder.diagnostics().attempt(service::complete));
+        files.checkVolumes(top.line());
+    }
+
+    /** Returns those that have keys. */
+    private List<YamlValue> withoutLeftOut(YamlValue all) {
+        for (String given : options.without()) {
+            all.entries().stream().filter(service -> service.key().equals(given) || service.key().replace('_', '-').equals(given))
+                    .findFirst().ifPresentOrElse(service -> leftOut.add(service.key()),
+                            () -> all.refuse("has no '" + given + "' that --without could leave out"));
+        }
+        return all.entries().stream().filter(service -> service.isMapping() && !leftOut.contains(service.key())).toList();
+    }
+
+    private void readTemplate(YamlValue top, List<YamlValue> all) {
+        folder.useTemplate(DokployTemplate.find(top, all).or(() -> CoolifyTemplate.find(top, all)).orElse(Template.NONE));
+        Set<String> roles = new HashSet<>();
+        all.forEach(service -> folder.diagnostics().attempt(() -> roles.add(plainName(service.key(), service.line()))));
+        addresses = new PublicAddresses(options.web().orElseGet(() -> DefaultPorts.of(top, roles)), roles, folder.target(),
+                folder.deployment(), top);
+        folder.template().define(addresses, files);
     }
 
     /** Services with the same {@code build} share its image. So do those that only name the tag which it gets. */
@@ -180,7 +205,7 @@ public final class ComposeFile {
     }
 
     /** Adds a warning if {@code ports} has this number on the side of the host, and another inside. */
-    public void checkPort(Web web) {
+    private void checkPort(WebPort web) {
         Pattern outer = Pattern.compile("(?:.*:)?" + web.port() + ":(?!" + web.port() + "\\b)(\\d+)(?:/tcp)?");
         services.values().stream().filter(service -> service.role().equals(web.role()))
                 .flatMap(service -> service.source().get("ports").stream()).flatMap(ports -> ports.items().stream())
@@ -199,28 +224,41 @@ public final class ComposeFile {
         return settings;
     }
 
+    /** The keys of the secret settings that hold generated variables, by role. */
+    public Map<String, Set<String>> secretKeys() {
+        Map<String, Set<String>> keys = new TreeMap<>();
+        services.values().forEach(service -> keys.put(service.role(), service.secretKeys()));
+        return keys;
+    }
+
+    /** The variables that need secrets, each after those of which it is made. */
+    public List<GeneratedVariable> generatedVariables() {
+        return folder.generated().needed(secretKeys().values().stream().flatMap(Set::stream).toList());
+    }
+
     public PackageDraft files() {
         return files.draft();
     }
 
-    public String serviceConf(Optional<Web> web) {
+    /** Whether any role is public. */
+    public boolean isPublic() {
+        return lastingRoles().values().stream().anyMatch(addresses::isPublic);
+    }
+
+    /** It blocks, because it may ask the target for addresses. */
+    public String serviceConf() {
         Map<String, String> roles = new TreeMap<>();
-        services.values().forEach(service ->
-                roles.put(service.role(), role(service, web.filter(chosen -> chosen.role().equals(service.role())))));
+        services.values().forEach(service -> roles.put(service.role(), role(service)));
         Map<String, String> top = new TreeMap<>(Map.of("roles", ConfText.block(roles)));
         name.ifPresent(given -> top.put("name", ConfigUtil.quoteString(given)));
         return ConfText.entries(top);
     }
 
-    private String role(ComposeService service, Optional<Web> web) {
+    private String role(ComposeService service) {
         Map<String, String> keys = new LinkedHashMap<>(Map.of("kind", graph.isJob(service) ? "job" : "worker"));
-        if (web.isPresent()) {
+        if (!graph.isJob(service) && addresses.isPublic(service.role())) {
             keys.put("kind", "web");
-            keys.put("port", Integer.toString(web.get().port()));
-            // Only the role "web" has the deployment's plain address by itself.
-            if (!service.role().equals("web")) {
-                keys.put("routes", ConfText.list(List.of("/")));
-            }
+            addresses.addTo(keys, service.role());
         }
         service.addTo(keys, graph.sharedVolumes());
         graph.addTo(keys, service);

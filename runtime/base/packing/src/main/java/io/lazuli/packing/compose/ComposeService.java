@@ -40,6 +40,8 @@ final class ComposeService {
         this.mounts = mounts;
         addAlias(source.key(), source.line());
         source.forEachKey(this::read);
+        source.get("env_file").ifPresent(all -> all.forEach(variables::readFile));
+        source.get("tmpfs").ifPresent(all -> all.forEach(mounts::readTmpfs));
         if (Stream.of("image", "build", "extends", "provider").map(source::get).allMatch(Optional::isEmpty)) {
             source.refuse("needs the key 'image' or 'build'");
         }
@@ -50,14 +52,13 @@ final class ComposeService {
             case "image" -> readImage(entry);
             case "command", "entrypoint" -> readCommand(entry);
             case "environment" -> variables.readEnvironment(entry);
-            case "env_file" -> entry.forEach(variables::readFile);
             case "volumes" -> entry.forEach(mounts::readVolume);
             case "configs" -> entry.forEach(item -> mounts.readFile(item, "/"));
             case "secrets" -> entry.forEach(item -> mounts.readFile(item, "/run/secrets/"));
             case "healthcheck" -> ComposeHealth.read(entry, variables).ifPresent(check -> keys.put("health-check", check));
             case "container_name", "hostname" -> addAlias(entry.text(), entry.line());
             case "networks" -> readNetworks(entry);
-            case "build", "depends_on", "links", "profiles", "restart" -> { }
+            case "build", "depends_on", "links", "profiles", "restart", "env_file", "tmpfs", "exclude_from_hc" -> { }
             default -> readProcessKey(entry);
         }
     }
@@ -100,7 +101,7 @@ final class ComposeService {
     }
 
     private void putText(String key, YamlValue entry, String regex, String form) {
-        if (entry.text().matches(regex)) {
+        if (entry.folder().withoutGeneratedValue(entry.text(), entry.line()).matches(regex)) {
             keys.put(key, ConfigUtil.quoteString(entry.text()));
         } else if (!entry.text().isEmpty()) {
             throw entry.refusal("must be " + form + "; check that its variables are set");
@@ -123,6 +124,7 @@ final class ComposeService {
                 entry.get("limits").ifPresent(limits -> limits.forEachKey(this::readLimit));
                 entry.get("reservations").flatMap(reserved -> reserved.get("devices")).ifPresent(UnsupportedKeys::report);
             }
+            case "restart_policy" -> entry.ignoreAllBut("condition");
             case "mode" -> {
                 if (!entry.text().equals("replicated")) {
                     throw entry.refusal("can only be replicated; give the number with 'replicas'");
@@ -159,11 +161,28 @@ final class ComposeService {
     }
 
     void addAlias(String name, SourceLine line) {
-        if (name.matches("localhost|[0-9.]+") && !name.equals(role)) {
+        if (source.folder().withoutGeneratedValue(name, line).matches("localhost|[0-9.]+") && !name.equals(role)) {
             source.folder().diagnostics().warn(line, "the name '" + name + "' is ignored");
         } else if (!name.isEmpty() && !name.equalsIgnoreCase(role)) {
             aliases.putIfAbsent(name.toLowerCase(Locale.ROOT), line);
         }
+    }
+
+    /** The last step, once all services are read. */
+    void complete() {
+        mounts.decideBinds();
+        variables.complete(source, mounts.inlineTexts());
+        if (source.folder().target().knowsComposeKeys() && !restartsAlways()) {
+            keys.put("restart", "on-failure");
+        }
+    }
+
+    /** Coolify restarts a service without a policy, unless it is meant to end. */
+    private boolean restartsAlways() {
+        return source.get("deploy").flatMap(deploy -> deploy.get("restart_policy")).flatMap(policy -> policy.get("condition"))
+                .or(() -> source.get("restart")).map(policy -> policy.text().matches("always|unless-stopped|any"))
+                .orElseGet(() -> source.folder().template().hasCoolifySyntax()
+                        && source.get("exclude_from_hc").filter(YamlValue::isTrue).isEmpty());
     }
 
     YamlValue source() {
@@ -197,6 +216,10 @@ final class ComposeService {
 
     Map<String, String> settings() {
         return variables.settings();
+    }
+
+    Set<String> secretKeys() {
+        return variables.secretKeys();
     }
 
     void addTo(Map<String, String> all, Set<String> sharedVolumes) {

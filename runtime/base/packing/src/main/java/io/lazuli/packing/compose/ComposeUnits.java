@@ -43,12 +43,17 @@ final class ComposeUnits {
 
     /** It rounds up. */
     static long mebibytes(YamlValue value) {
-        Matcher size = SIZE.matcher(value.text().toLowerCase(Locale.ROOT));
+        return Math.ceilDiv(bytes(value, value.text()), 1 << 20);
+    }
+
+    /** @param text the value or a part of it */
+    static long bytes(YamlValue value, String text) {
+        Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
         if (!size.matches()) {
             throw value.refusal("must be a size such as 512m or 2g");
         }
         int power = size.group(2) == null ? 0 : "kmgt".indexOf(size.group(2)) + 1;
-        return (long) Math.ceil(Double.parseDouble(size.group(1)) * Math.pow(1_024, power - 2));
+        return (long) Math.ceil(Double.parseDouble(size.group(1)) * Math.pow(1_024, power));
     }
 
     static long millicores(YamlValue value) {

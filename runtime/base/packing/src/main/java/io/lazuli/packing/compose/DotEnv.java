@@ -18,25 +18,28 @@ final class DotEnv {
     private final String text;
     private final Matcher matcher;
     private final Map<String, String> outer;
+    private final Map<String, String> earlier;
     private final Diagnostics diagnostics;
     private final Map<String, String> values = new LinkedHashMap<>();
     private int position;
     private int chars;
 
-    private DotEnv(String text, Map<String, String> outer, Diagnostics diagnostics) {
+    private DotEnv(String text, Map<String, String> outer, Map<String, String> earlier, Diagnostics diagnostics) {
         this.text = text;
         this.matcher = NOTHING.matcher(text);
         this.outer = outer;
+        this.earlier = earlier;
         this.diagnostics = diagnostics;
     }
 
     /**
      * @param raw whether quotes and dollar signs are ordinary characters
      * @param outer the variables that references see before those of the file
+     * @param earlier those of earlier files, which references see last
      */
-    static Map<String, String> parse(String file, String text, boolean raw, Map<String, String> outer, Diagnostics diagnostics,
-            ReadingBudget budget) {
-        DotEnv parser = new DotEnv(text, outer, diagnostics);
+    static Map<String, String> parse(String file, String text, boolean raw, Map<String, String> outer,
+            Map<String, String> earlier, Diagnostics diagnostics, ReadingBudget budget) {
+        DotEnv parser = new DotEnv(text, outer, earlier, diagnostics);
         int number = 1;
         while (parser.position < text.length()) {
             int start = parser.position;
@@ -101,7 +104,8 @@ final class DotEnv {
     }
 
     private String interpolated(String template, SourceLine line) {
-        Interpolation.Result result = Interpolation.of(template, name -> outer.getOrDefault(name, values.get(name)), line);
+        Interpolation.Result result =
+                Interpolation.of(template, name -> outer.getOrDefault(name, values.getOrDefault(name, earlier.get(name))), line);
         if (!result.missing().isEmpty()) {
             diagnostics.warn(line, "a $ names a variable that is not set; in single quotes the value stays as it is");
         }

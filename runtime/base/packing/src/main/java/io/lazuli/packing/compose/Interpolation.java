@@ -1,6 +1,7 @@
 package io.lazuli.packing.compose;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -17,6 +18,7 @@ final class Interpolation {
     private static final Pattern BRACED = Pattern.compile("(" + NAME + ")(?:(:?)([-+?])(.*+))?", Pattern.DOTALL);
 
     private final Function<String, String> variables;
+    private final Function<String, Optional<String>> fallbacks;
     private final SourceLine line;
     private final Map<String, String> used = new TreeMap<>();
     private final Set<String> missing = new TreeSet<>();
@@ -27,14 +29,21 @@ final class Interpolation {
      */
     record Result(String text, Map<String, String> used, Set<String> missing) {}
 
-    private Interpolation(Function<String, String> variables, SourceLine line) {
+    private Interpolation(Function<String, String> variables, Function<String, Optional<String>> fallbacks, SourceLine line) {
         this.variables = variables;
+        this.fallbacks = fallbacks;
         this.line = line;
     }
 
     /** @param variables gives null for one that is not set */
     static Result of(String template, Function<String, String> variables, SourceLine line) {
-        Interpolation run = new Interpolation(variables, line);
+        return of(template, variables, name -> Optional.empty(), line);
+    }
+
+    /** @param fallbacks for the references without a default to variables that are not set */
+    static Result of(
+            String template, Function<String, String> variables, Function<String, Optional<String>> fallbacks, SourceLine line) {
+        Interpolation run = new Interpolation(variables, fallbacks, line);
         return new Result(run.expand(template, 0), run.used, run.missing);
     }
 
@@ -96,7 +105,7 @@ final class Interpolation {
     }
 
     private String value(String name) {
-        String value = variables.apply(name);
+        String value = Optional.ofNullable(variables.apply(name)).or(() -> fallbacks.apply(name)).orElse(null);
         if (value == null) {
             missing.add(name);
             return "";

@@ -20,6 +20,7 @@ final class ServiceGraph {
     private static final Pattern HOST_NAME = Pattern.compile("[a-z0-9_]([a-z0-9_.-]{0,251}[a-z0-9_])?");
 
     private final Map<String, ComposeService> services;
+    private final Set<String> leftOut;
     private final Diagnostics diagnostics;
     private final Map<ComposeService, List<Dependency>> dependencies = new HashMap<>();
     private final Set<String> sharedVolumes = new HashSet<>();
@@ -28,9 +29,13 @@ final class ServiceGraph {
 
     private record Dependency(ComposeService to, Condition condition) {}
 
-    /** @param services by their names in the file */
-    ServiceGraph(Map<String, ComposeService> services, Diagnostics diagnostics) {
+    /**
+     * @param services by their names in the file
+     * @param leftOut the names of those that the command leaves out; nobody waits for them
+     */
+    ServiceGraph(Map<String, ComposeService> services, Set<String> leftOut, Diagnostics diagnostics) {
         this.services = services;
+        this.leftOut = leftOut;
         this.diagnostics = diagnostics;
         for (ComposeService service : services.values()) {
             diagnostics.attempt(() -> readDependencies(service));
@@ -55,7 +60,7 @@ final class ServiceGraph {
         service.source().get("links").ifPresent(all -> all.forEach(link -> {
             String[] names = link.text().split(":", 2);
             add(service, names[0], Condition.STARTED, link.line());
-            services.get(names[0]).addAlias(names[names.length - 1], link.line());
+            Optional.ofNullable(services.get(names[0])).ifPresent(to -> to.addAlias(names[names.length - 1], link.line()));
         }));
     }
 
@@ -70,6 +75,10 @@ final class ServiceGraph {
 
     private void add(ComposeService from, String name, Condition condition, SourceLine line) {
         ComposeService to = services.get(name);
+        if (leftOut.contains(name)) {
+            diagnostics.warn(line, "nothing waits for '" + name + "', which is left out");
+            return;
+        }
         if (to == null) {
             throw line.refusal("there is no service '" + name + "'; correct the name, or turn its profile on with --profile");
         }
@@ -136,8 +145,9 @@ final class ServiceGraph {
     private void checkKind(ComposeService service) {
         Optional<YamlValue> restart = service.source().get("restart");
         if (!isJob(service)) {
-            restart.filter(policy -> !policy.text().matches("always|unless-stopped")).ifPresent(policy -> policy.ignore(
-                    "a service that ends starts again, unless another waits for it with service_completed_successfully"));
+            restart.filter(policy -> !policy.text().matches("always|unless-stopped"))
+                    .filter(policy -> !policy.folder().target().knowsComposeKeys())
+                    .ifPresent(policy -> policy.ignore("until the cloud is upgraded, a service that ends starts again"));
             return;
         }
         Stream.of(restart.filter(policy -> !policy.text().equals("no")), service.source().get("healthcheck"))
@@ -158,7 +168,7 @@ final class ServiceGraph {
                 Collectors.mapping(each -> each.to().role(), Collectors.toCollection(TreeSet::new))))
                 .forEach((key, roles) -> keys.put(key, ConfText.list(roles)));
         if (isJob(service)) {
-            keys.keySet().removeAll(Set.of("any-port", "aliases", "health-check"));
+            keys.keySet().removeAll(Set.of("any-port", "aliases", "health-check", "restart"));
         }
     }
 }

@@ -6,14 +6,18 @@ import io.lazuli.packing.ConfText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The variables of one service. Values from outside the compose file, and those that look secret, stay out of the package. */
 final class ServiceVariables {
@@ -25,6 +29,10 @@ final class ServiceVariables {
     private final Map<String, String> settings = new TreeMap<>();
     /** The names of {@code environment}, which goes before all files. */
     private final Set<String> declared = new HashSet<>();
+    private final Map<String, String> ofFiles = new HashMap<>();
+    /** The words of its commands, which may name variables. */
+    private final List<String> scripts = new ArrayList<>();
+    private final Set<String> secretKeys = new TreeSet<>();
 
     void readEnvironment(YamlValue environment) {
         environment.forEach(entry -> {
@@ -38,8 +46,9 @@ final class ServiceVariables {
         });
     }
 
-    /** @param value null if the caller's variable of that name gives it */
-    private void declare(YamlValue entry, String name, String value, boolean literal) {
+    /** @param written null if the caller's variable of that name gives the value */
+    private void declare(YamlValue entry, String name, String written, boolean literal) {
+        String value = written != null && entry.folder().template().declares(name, written) ? null : written;
         declared.add(name);
         packed.remove(name);
         settings.remove(name);
@@ -52,16 +61,22 @@ final class ServiceVariables {
         }
     }
 
+    /** It comes after {@code environment}, whose values the file sees. */
     void readFile(YamlValue entry) {
         ComposeFolder folder = entry.folder();
         Path file = folder.resolve((entry.isMapping() ? entry.require("path") : entry).text(), entry.line());
-        if (entry.isMapping() && !entry.get("required").map(YamlValue::isTrue).orElse(true) && !Files.exists(file)) {
+        Optional<Map<String, String>> provided = folder.providedEnvFile(file);
+        if (provided.isEmpty() && entry.isMapping() && !entry.get("required").map(YamlValue::isTrue).orElse(true)
+                && !Files.exists(file)) {
             return;
         }
         boolean raw = entry.isMapping() && entry.get("format").filter(format -> format.text().equals("raw")).isPresent();
-        Map<String, String> visible = new HashMap<>(settings);
+        Map<String, String> visible = new HashMap<>(packed);
+        visible.putAll(settings);
+        visible.keySet().retainAll(declared);
         visible.putAll(folder.variables());
-        folder.readVariables(file, entry.line(), raw, visible).forEach((name, value) -> {
+        provided.orElseGet(() -> folder.readVariables(file, entry.line(), raw, visible, ofFiles)).forEach((name, value) -> {
+            ofFiles.put(name, value);
             if (!declared.contains(name)) {
                 check(entry, name, value);
                 settings.put(name, value);
@@ -98,6 +113,7 @@ final class ServiceVariables {
     /** A word with the value of a variable becomes a setting. Its name tells whether lists must mask it. */
     private String word(YamlValue source, String word, int index) {
         Map<String, String> used = source.interpolated().used();
+        scripts.add(word);
         if (used.isEmpty() || source.template().contains(word)) {
             return ConfText.literalWord(word);
         }
@@ -106,6 +122,27 @@ final class ServiceVariables {
         check(source, name, word);
         settings.put(name, word);
         return "$(" + name + ")";
+    }
+
+    /**
+     * The last step for a template. It adds the variables that scripts expect, and finds the secrets that the service uses.
+     *
+     * @param files the texts of its inline files
+     */
+    void complete(YamlValue service, Collection<String> files) {
+        ComposeFolder folder = service.folder();
+        packed.putAll(folder.template().settings());
+        Stream.concat(scripts.stream(), files.stream()).flatMap(text -> folder.template().impliedBy(text).stream())
+                .filter(name -> !declared.contains(name)).forEach(name -> settings.computeIfAbsent(name, any ->
+                        Optional.ofNullable(folder.variable(name)).or(() -> folder.template().fallback(name)).orElse(null)));
+        Stream.concat(settings.values().stream(), files.stream()).map(folder.generated()::keysIn).forEach(secretKeys::addAll);
+        settings.keySet().removeAll(secretKeys);
+        packed.keySet().removeAll(secretKeys);
+    }
+
+    /** Those of its generated variables. */
+    Set<String> secretKeys() {
+        return secretKeys;
     }
 
     Map<String, String> settings() {
@@ -118,8 +155,12 @@ final class ServiceVariables {
             quoted.replaceAll((name, value) -> ConfigUtil.quoteString(value));
             keys.put("settings", ConfText.block(quoted));
         }
-        if (!settings.isEmpty()) {
-            keys.put("required-settings", ConfText.list(settings.keySet()));
+        List<String> required = Stream.concat(settings.keySet().stream(), secretKeys.stream()).sorted().toList();
+        if (!required.isEmpty()) {
+            keys.put("required-settings", ConfText.list(required));
+        }
+        if (!secretKeys.isEmpty()) {
+            keys.put("embed-secrets", "true");
         }
     }
 }

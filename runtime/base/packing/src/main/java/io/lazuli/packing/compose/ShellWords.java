@@ -3,7 +3,7 @@ package io.lazuli.packing.compose;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits a command into words as a shell does, but expands nothing. */
+/** Splits a command into words as Compose does. That is much like a shell, but expands nothing. */
 final class ShellWords {
 
     private final String text;
@@ -19,7 +19,7 @@ final class ShellWords {
         ShellWords parser = new ShellWords(text, line);
         List<String> words = new ArrayList<>();
         while (parser.position < text.length()) {
-            if (Character.isWhitespace(text.charAt(parser.position)) || text.startsWith("\\\n", parser.position)) {
+            if (isBlank(text.charAt(parser.position)) || text.startsWith("\\\n", parser.position)) {
                 parser.position++;
             } else {
                 words.add(parser.word());
@@ -28,9 +28,13 @@ final class ShellWords {
         return words;
     }
 
+    private static boolean isBlank(char character) {
+        return " \t\r\n".indexOf(character) >= 0;
+    }
+
     private String word() {
         StringBuilder word = new StringBuilder();
-        while (position < text.length() && !Character.isWhitespace(text.charAt(position))) {
+        while (position < text.length() && !isBlank(text.charAt(position))) {
             char next = next();
             switch (next) {
                 case '"', '\'' -> appendQuoted(word, next);
@@ -55,8 +59,11 @@ final class ShellWords {
 
     private void appendEscaped(StringBuilder word) {
         char next = next();
-        if (next != '\n') {
-            word.append(next);
+        switch (next) {
+            case '\n' -> { }
+            case 'n' -> word.append('\n');
+            case 't' -> word.append('\t');
+            default -> word.append(next);
         }
     }
 

@@ -44,7 +44,7 @@ record YamlValue(String key, SourceLine line, Node node, ComposeFolder folder) {
 
     static YamlValue parse(Path file, ComposeFolder folder) {
         SourceLine first = new SourceLine(file.toString(), 1);
-        String text = ComposeFolder.read(file, first);
+        String text = folder.readText(first);
         try {
             LoadSettings settings = LoadSettings.builder().setMaxAliasesForCollections(MAX_ALIASES).build();
             checkSize(new Parse(settings).parseString(text), first);
@@ -167,15 +167,10 @@ record YamlValue(String key, SourceLine line, Node node, ComposeFolder folder) {
     }
 
     Interpolation.Result interpolated() {
-        Interpolation.Result result = Interpolation.of(template(), this::variable, line);
+        Interpolation.Result result = Interpolation.of(template(), folder::variable, folder.template()::fallback, line);
         result.missing().forEach(name -> folder.diagnostics().warn(line, "the variable " + name + " is not set, so it is empty"));
-        return result;
-    }
-
-    private String variable(String name) {
-        String value = folder.variables().get(name);
-        folder.budget().charge(value == null ? 0 : value.length());
-        return value;
+        folder.budget().charge(result.text().length());
+        return new Interpolation.Result(folder.template().corrected(result.text()), result.used(), result.missing());
     }
 
     String text() {

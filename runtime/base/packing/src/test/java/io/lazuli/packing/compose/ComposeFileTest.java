@@ -10,7 +10,6 @@ import com.typesafe.config.ConfigFactory;
 import io.lazuli.packing.Packed;
 import io.lazuli.packing.image.ImageLock;
 import io.lazuli.testsupport.TestSeed;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,38 +17,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ComposeFileTest {
-
-    @TempDir
-    Path folder;
-
-    private Path write(String name, String text) throws IOException {
-        Files.createDirectories(folder.resolve(name).getParent());
-        return Files.writeString(folder.resolve(name), text);
-    }
+class ComposeFileTest extends ComposeFolderFixture {
 
     private ComposeFile read(String text, String... profiles) throws Exception {
-        return ComposeFile.read(write("compose.yaml", text), Map.of("OF_SHELL", "shell"), List.of(), List.of(profiles));
-    }
-
-    private static Config roles(ComposeFile file) {
-        return ConfigFactory.parseString(file.serviceConf(Optional.of(new ComposeFile.Web("my-app", 80)))).getConfig("roles");
-    }
-
-    private void assertLines(List<String> lines, String... beginnings) {
-        assertEquals(beginnings.length, lines.size(), lines::toString);
-        for (int i = 0; i < beginnings.length; i++) {
-            assertTrue(lines.get(i).startsWith(folder.resolve("compose.yaml") + ":" + beginnings[i]), lines.get(i));
-        }
-    }
-
-    private void assertRefused(String text, String... beginnings) {
-        assertLines(assertThrows(ComposeException.class, () -> read(text)).getMessage().lines().toList(), beginnings);
+        return read(text, new ComposeOptions(SHELL, List.of(), List.of(profiles), true, List.of(), List.of(),
+                Optional.of(List.of(WebPort.of("my-app", 80, "")))), DeployTarget.UNKNOWN);
     }
 
     @Test
@@ -63,9 +41,10 @@ class ComposeFileTest {
                 """);
         assertEquals(Map.of("my-app", new ComposeBuild(folder.resolve("app"), "Dockerfile", Optional.empty(), "prod",
                 Map.of("A", "1=2", "OF_SHELL", "shell"))), file.builds());
-        assertEquals(List.of(ImageLock.builtReference("my-app")), ImageLock.references(file.serviceConf(Optional.empty())));
-        assertEquals("shop", roles(ComposeFile.read(folder.resolve("compose.yaml"), Map.of(), List.of(), List.of(), false))
-                .getString("my-app.image"));
+        assertEquals(List.of(ImageLock.builtReference("my-app")), ImageLock.references(file.serviceConf()));
+        assertEquals("shop", roles(ComposeFile.read(folder.resolve("compose.yaml"),
+                new ComposeOptions(Map.of(), List.of(), List.of(), false, List.of(), List.of(), Optional.empty()),
+                DeployTarget.UNKNOWN)).getString("my-app.image"));
         assertRefused("""
                 services:
                   a: {build: "https://git.invalid/a.git"}
@@ -106,11 +85,12 @@ class ComposeFileTest {
         assertEquals(ConfigFactory.parseString("""
                 my-app { kind = web, port = 80, routes = ["/"], image = "shop:1", instances = 2, any-port = true, user = "7:7"
                   aliases = [my_app], command = [sh, "-c", "echo $$(date) \\"$HOME\\""], working-directory = /srv
-                  stop-timeout = 10s, resources { cpu = 500m, memory = 1536M }, depends-on = [migrate], starts-after = [db] }
+                  stop-timeout = 10s, resources { cpu = 500m, memory = 1536M }, depends-on = [migrate], starts-after = [db]
+                  restart = on-failure }
                 migrate { kind = job, image = "shop:1", user = nobody, entrypoint = [], stop-timeout = 10s, depends-on = [db] }
                 db { kind = worker, image = postgres, any-port = true, aliases = [shop_db, sql], stop-timeout = 90s
                   health-check { command = [/bin/sh, "-c", "pg_isready || exit 1"], start-period = 1500ms, retries = 5 }
-                  stop-signal = SIGINT, settings { MODE = "010", "a.b" = yes }
+                  stop-signal = SIGINT, restart = on-failure, settings { MODE = "010", "a.b" = yes }
                   volumes { db-data.path = /var/db, cache.path = /cache } }
                 """), roles(file));
     }
@@ -143,12 +123,76 @@ class ComposeFileTest {
                     environment: [A=$PASS, OF_SHELL, UNSET, "LEVEL=${LEVEL:-info}", DB_PASSWORD=hunter3]
                     env_file: [app.env, {path: none.env, required: false}]
                 """);
-        assertFalse(file.serviceConf(Optional.empty()).contains("hunter"));
+        assertFalse(file.serviceConf().contains("hunter"));
         assertEquals(Map.of("A", "hunter2", "B", "hunter2", "OF_SHELL", "shell", "DB_PASSWORD", "hunter3",
                 "COMPOSE_COMMAND_2_SECRET", "hunter2"), file.settings().get("db"));
         assertEquals(List.of("redis-server", "--requirepass", "$(COMPOSE_COMMAND_2_SECRET)"),
                 roles(file).getStringList("db.command"));
         assertEquals(Map.of("LEVEL", "info"), roles(file).getObject("db.settings").unwrapped());
+    }
+
+    @Test
+    void aLaterFileOfVariablesExpandsItsOwnValues() throws Exception {
+        write("1.env", "HOST=first\nPORT=1\nMODE=file");
+        write("2.env", "HOST=second\nURL=$HOST:$PORT/$MODE/$OF_SHELL");
+        assertEquals("second:1/listed/shell", read(
+                "services: {a: {image: x, env_file: [1.env, 2.env], environment: [MODE=listed]}}")
+                .settings().get("a").get("URL"));
+    }
+
+    @Test
+    void aServiceMayEndUnlessItIsToRestart() throws Exception {
+        String text = """
+                services:
+                  seed: {image: x}
+                  once: {image: x, restart: "no"}
+                  tries: {image: x, restart: "on-failure:3"}
+                  server: {image: x, restart: unless-stopped}
+                  swarm: {image: x, deploy: {restart_policy: {condition: any}}}
+                """;
+        Config roles = roles(read(text));
+        assertEquals(Set.of("seed", "once", "tries"), roles.root().keySet().stream()
+                .filter(role -> roles.hasPath(role + ".restart")).collect(Collectors.toSet()));
+        assertFalse(read(text, OPTIONS, EARLIER_CLOUD).serviceConf().contains("restart"));
+    }
+
+    @Test
+    void aServiceThatNeedsTheMachineCanBeLeftOut() throws Exception {
+        String text = """
+                services:
+                  app: {image: x, depends_on: [my_proxy], cap_add: [SYS_NICE]}
+                  my_proxy: {image: x, volumes: ["/var/run/docker.sock:/docker.sock"], cap_add: [CHOWN, NET_ADMIN]}
+                """;
+        assertRefused(text, "3: 'cap_add' cannot be honoured for NET_ADMIN", "3: /var/run/docker.sock is a path of the host");
+        ComposeFile file = read(text, without("my-proxy"), DeployTarget.UNKNOWN);
+        assertEquals(Set.of("app"), roles(file).root().keySet());
+        assertFalse(roles(file).hasPath("app.starts-after"));
+        assertLines(file.warnings(), "2: nothing waits for 'my_proxy'", "2: the capability SYS_NICE is ignored");
+        assertTrue(assertThrows(ComposeException.class, () -> read(text, without("proxy"), DeployTarget.UNKNOWN)).getMessage()
+                .contains("has no 'proxy'"));
+    }
+
+    private static ComposeOptions without(String service) {
+        return new ComposeOptions(Map.of(), List.of(), List.of(), true, List.of(service), List.of(), Optional.empty());
+    }
+
+    @Test
+    void eachPublicPortHasAnAddressOrAPathOfTheFirst() throws Exception {
+        Config roles = roles(read("services: {front: {image: x}, api: {image: x}, store: {image: x}}", OPTIONS.withWeb(List.of(
+                WebPort.of("api", 8000, "/api/"), WebPort.of("front", 80, ""), WebPort.of("store", 9000, "/"),
+                WebPort.of("store", 9001, ""), WebPort.of("store", 9002, "/admin"))), new DeployTarget() {
+                    @Override
+                    public Optional<String> hostOf(String listener) {
+                        return Optional.of("shop.example.org").filter(any -> listener.equals("front"));
+                    }
+                }));
+        assertEquals(List.of("/"), roles.getStringList("front.routes"));
+        assertEquals(List.of("/api", "shop.example.org/api"), roles.getStringList("api.routes"));
+        assertEquals(9000, roles.getInt("store.port"));
+        assertFalse(roles.hasPath("store.routes"));
+        assertEquals(ConfigFactory.parseString("""
+                store-9001.port = 9001, store-9002 { port = 9002, routes = ["/admin", "shop.example.org/admin"] }
+                """), roles.getConfig("store.endpoints"));
     }
 
     @Test
@@ -161,7 +205,6 @@ class ComposeFileTest {
 
     @Test
     void allThatCannotBeHonouredIsRefusedAtOnceByItsLine(@TempDir Path elsewhere) throws Exception {
-        write("empty/.gitkeep", "");
         Files.createSymbolicLink(folder.resolve("out"), elsewhere);
         Files.createSymbolicLink(Files.createDirectory(folder.resolve("conf")).resolve("inner"), elsewhere);
         assertRefused("""
@@ -176,8 +219,8 @@ class ComposeFileTest {
                       - ../up:/up
                       - ./out:/out:ro
                       - ./conf:/conf:ro
-                      - ./empty:/db
-                      - ./none:/none
+                      - ./none.conf:/etc/none.conf
+                      - ./none:/none:ro
                   b:
                     image: ${IMAGE:?choose one}
                     depends_on: [a]
@@ -188,7 +231,7 @@ class ComposeFileTest {
                 """, "3: 'build'", "4: 'privileged'", "5: 'enviroment' is no key of a service; write 'environment'",
                 "6: there is no service 'c'", "9: ../up is a path of the host", "10: ./out is a path of the host",
                 "11: ./conf: the link 'inner' leads out",
-                "12: ./empty is empty, and files are sent along read-only; data that the service writes needs a named volume",
+                "12: ./none.conf does not exist",
                 "13: ./none does not exist", "15: IMAGE needs a value (choose one)", "16: 'b' and 'a' wait for each other",
                 "18: the service 'a' has the name", "19: no shell");
         assertRefused("services:\n  a: b: c", "2: this is not valid YAML");
@@ -205,9 +248,10 @@ class ComposeFileTest {
                   b: {image: x, ports: [1]}
                   c: {image: x, profiles: [debug]}
                 """;
-        ComposeFile file = read(text);
-        file.checkPort(new ComposeFile.Web("a", 8080));
-        assertLines(file.warnings(), "1: " + override + " is ignored", "2,3: 'ports' is ignored",
+        Path ofOtherName = write("docker-compose.override.yaml", "");
+        ComposeFile file = read(text, OPTIONS.withWeb(List.of(WebPort.of("a", 8080, ""))), DeployTarget.UNKNOWN);
+        assertLines(file.warnings(), "1: " + override + " is ignored", "1: " + ofOtherName + " is ignored",
+                "2,3: 'ports' is ignored",
                 "2: --web needs the port inside, which here is 80", "4: 'c' is ignored");
         assertEquals(Set.of("a", "b", "c"), read(text, "debug").lastingRoles().keySet());
     }
@@ -237,7 +281,8 @@ class ComposeFileTest {
     void anyValueOfAKeyIsTranslatedOrRefused() throws Exception {
         Random random = new Random(TestSeed.get());
         String[] keys = ("image command entrypoint environment env_file volumes secrets healthcheck test deploy replicas user "
-                + "depends_on links networks aliases profiles restart mem_limit cap_add source target <<").split(" ");
+                + "tmpfs content is_directory depends_on links networks aliases profiles restart mem_limit cap_add "
+                + "source target <<").split(" ");
         String[] values = {"", "''", "[]", "{}", "a", "[[a]]", "[~]", "'${'", "\"./\\0:/a\"", "-1", "'a:b:c:d'", "[':']", "*s"};
         for (int i = 0; i < 400; i++) {
             String value = values[random.nextInt(values.length)];

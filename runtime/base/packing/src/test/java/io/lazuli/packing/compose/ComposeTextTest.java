@@ -22,7 +22,7 @@ class ComposeTextTest {
     }
 
     private static Map<String, String> dotEnv(String text, boolean raw) {
-        return DotEnv.parse("file", text, raw, VARIABLES, new Diagnostics(), new ReadingBudget());
+        return DotEnv.parse("file", text, raw, VARIABLES, Map.of(), new Diagnostics(), new ReadingBudget());
     }
 
     @Test
@@ -48,6 +48,12 @@ class ComposeTextTest {
                 E=""", false));
         assertEquals(Map.of("B", "\"$A\" #"), dotEnv("B=\"$A\" #", true));
         assertEquals(3, assertThrows(SourceLine.Refusal.class, () -> dotEnv("B='\n'\nno entry", false)).line().number());
+    }
+
+    @Test
+    void aCommandHasTheEscapesOfComposeOutsideSingleQuotes() {
+        assertEquals(List.of("a\nb\tc", "d\ne", "f\\ng", "r", "h\u2003i"),
+                ShellWords.split("\"a\\nb\\tc\" d\\ne 'f\\ng' \\r h\u2003i", LINE));
     }
 
     @Test

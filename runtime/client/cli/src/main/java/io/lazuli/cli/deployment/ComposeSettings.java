@@ -6,6 +6,7 @@ import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.fabric.PackageApi;
+import io.lazuli.api.secret.SecretApi;
 import io.lazuli.cli.admin.AdminClient;
 import java.util.HashSet;
 import java.util.List;
@@ -18,15 +19,17 @@ import java.util.stream.Stream;
 /**
  * Decides which variables of a compose file are sent as settings, and which of an earlier deploy are taken back.
  *
+ * @param deployment its name
  * @param live the settings that apply now
  * @param sentBefore by role, the {@code required-settings} of the live package; for a compose file those are what it has sent
  */
-record ComposeSettings(List<ConfigApi.Setting> live, Map<String, List<String>> sentBefore) {
+record ComposeSettings(String deployment, List<ConfigApi.Setting> live, Map<String, List<String>> sentBefore) {
 
-    static final ComposeSettings NONE = new ComposeSettings(List.of(), Map.of());
+    static final ComposeSettings NONE = new ComposeSettings("", List.of(), Map.of());
 
     static ComposeSettings of(AdminClient admin, Deployment deployment) {
-        return patiently(() -> new ComposeSettings(admin.call(ConfigApi.SHOW, new OfDeployment(deployment.name())).settings(),
+        return patiently(() -> new ComposeSettings(deployment.name(),
+                admin.call(ConfigApi.SHOW, new OfDeployment(deployment.name())).settings(),
                 Objects.requireNonNullElse(admin.call(PackageApi.SETTINGS, new PackageApi.OfPackage(deployment.packageDigest()))
                         .requiredByImages(), Map.of())));
     }
@@ -36,7 +39,7 @@ record ComposeSettings(List<ConfigApi.Setting> live, Map<String, List<String>> s
         Set<String> byHand = Stream.concat(given.settings().stream(), given.secrets().stream())
                 .map(assignment -> assignment.split("=", 2)[0]).collect(Collectors.toCollection(HashSet::new));
         live.stream().filter(setting -> setting.secret() != null || owner(setting).equals(Overrides.ALL_ROLES))
-                .filter(setting -> !given.unset().contains(slot(setting)))
+                .filter(setting -> !given.unset().contains(slot(setting)) && !isOfTemplate(setting))
                 .forEach(setting -> byHand.add(owner(setting) + "." + setting.key()));
         Set<String> staying = new HashSet<>(byHand);
         wanted.forEach((role, values) -> values.forEach((key, value) -> {
@@ -48,6 +51,12 @@ record ComposeSettings(List<ConfigApi.Setting> live, Map<String, List<String>> s
                 .filter(setting -> sentBefore.getOrDefault(setting.role(), List.of()).contains(setting.key()))
                 .filter(setting -> !staying.contains(setting.role() + "." + setting.key()))
                 .forEach(setting -> given.unset().add(slot(setting)));
+    }
+
+    /** Each deploy names these secrets anew. A person may give one of them to another key. */
+    private boolean isOfTemplate(ConfigApi.Setting setting) {
+        return TemplateSecrets.isOwn(setting, deployment) && setting.key().endsWith(
+                setting.secret().name().substring(SecretApi.prefixOfTemplate(deployment).length()));
     }
 
     private static String owner(ConfigApi.Setting setting) {

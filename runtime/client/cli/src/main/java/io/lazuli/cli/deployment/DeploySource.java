@@ -29,10 +29,10 @@ sealed interface DeploySource {
         /** Packs it at most once, and stores nothing. */
         LocalPackage local();
 
-        /** Adds what goes beside the package. */
+        /** Adds what goes beside the package, as far as the cloud has it without a deploy. */
         default void addTo(Overrides given) {}
 
-        /** As {@link PackageSender#send}, with all that the package needs. It includes {@link #addTo}. */
+        /** As {@link PackageSender#send}, with all that the package needs. It adds what goes beside it. */
         Optional<String> store(AdminClient admin, Overrides given, Console told);
 
         @Override

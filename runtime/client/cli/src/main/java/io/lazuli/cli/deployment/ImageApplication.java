@@ -23,6 +23,13 @@ sealed interface ImageApplication permits SingleImage, ComposeApplication, Image
     /** @param guessed whether other applications may well get the same name */
     record DefaultName(String name, boolean guessed) {}
 
+    /**
+     * What the cloud has told about the deployment and the images.
+     *
+     * @param formatLevel of the cloud; 0 if its release does not tell it
+     */
+    record Resolved(String name, Optional<Deployment> live, ImageLock lock, int formatLevel) {}
+
     /** It is empty for an application without images, and for a Dockerfile. No cloud is asked. */
     static Optional<ImageApplication> find(SourceRequest request) {
         Console console = request.console();
@@ -72,6 +79,9 @@ sealed interface ImageApplication permits SingleImage, ComposeApplication, Image
         return false;
     }
 
+    /** It comes before a build and before {@link #serviceConf}, unless no cloud is asked. */
+    default void learn(Resolved cloud) {}
+
     /** Returns the text without the lock. What the command does not say stays as the live deployment has it. */
     String serviceConf(Optional<Deployment> live, ImageLock lock);
 
@@ -79,6 +89,12 @@ sealed interface ImageApplication permits SingleImage, ComposeApplication, Image
 
     /** Adds what goes beside the package. */
     default void addTo(Overrides given, Optional<Deployment> live, Supplier<AdminClient> admin) {}
+
+    /** Stores the secrets that {@link #addTo} has named and the project lacks. */
+    default void storeSecrets(Console told) {}
+
+    /** Takes those secrets out of the overrides instead. */
+    default void markMissingSecrets(Overrides given) {}
 
     /** For a reference that a file in this folder has. */
     static Optional<ArchiveImage> archiveIn(Path folder, String reference, Console console) {

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -111,7 +112,7 @@ final class ImageDeployment implements DeploySource.Packable, Closeable {
             resolve();
         }
         Overrides beside = new Overrides(false);
-        addTo(beside);
+        addBeside(beside);
         return application.serviceConf(live, lock)
                 + beside.keys().stream().map(key -> "# Set by hand: " + key + "\n").collect(Collectors.joining());
     }
@@ -128,6 +129,8 @@ final class ImageDeployment implements DeploySource.Packable, Closeable {
         Map<String, ImageLock.Entry> entries = new TreeMap<>(built);
         origins.forEach((reference, origin) -> entries.put(reference, origin.resolve(client, name(), support)));
         lock = new ImageLock(entries);
+        application.learn(
+                new ImageApplication.Resolved(name(), live, lock, Objects.requireNonNullElse(support.formatLevel(), 0)));
     }
 
     /** Whether each live role stays and has one of the images, in any version. */
@@ -155,6 +158,11 @@ final class ImageDeployment implements DeploySource.Packable, Closeable {
 
     @Override
     public void addTo(Overrides given) {
+        addBeside(given);
+        application.markMissingSecrets(given);
+    }
+
+    private void addBeside(Overrides given) {
         application.addTo(given, live, admin);
         lock.images().values().stream().flatMap(image -> image.volumes().stream())
                 .forEach(path -> given.keys().replaceAll(key -> VolumeFlags.forImageVolume(key, path)));
@@ -163,11 +171,12 @@ final class ImageDeployment implements DeploySource.Packable, Closeable {
     @Override
     public Optional<String> store(AdminClient client, Overrides given, Console told) {
         LocalPackage withLock = local();
-        addTo(given);
+        addBeside(given);
         Optional<String> digest = PackageSender.send(client, console, withLock);
         storeImages(told);
         // The cloud may drop the package while the layers move.
         PackageSender.send(client, console, withLock);
+        application.storeSecrets(told);
         return digest;
     }
 

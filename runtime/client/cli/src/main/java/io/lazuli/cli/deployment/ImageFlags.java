@@ -13,7 +13,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 final class ImageFlags {
 
     static final List<String> OF_IMAGE = List.of("--image", "--port", "--kind", "--entrypoint", "--user", "--workdir");
-    static final List<String> OF_COMPOSE = List.of("--web", "--profile");
+    static final List<String> OF_COMPOSE = List.of("--web", "--profile", "--without", "--as-volume");
 
     private static final int MAX_PORT = 65_535;
 
@@ -41,9 +41,16 @@ final class ImageFlags {
     @Option(names = "--registry-secret", paramLabel = "NAME", description = "The project's secret with the registry's login.")
     String registrySecret = "";
 
-    @Option(names = "--web", paramLabel = "SERVICE:PORT|none",
-            description = "The public service of a compose file, and the port on which it serves HTTP inside.")
-    String web;
+    @Option(names = "--web", paramLabel = "SERVICE:PORT[/PATH]|none",
+            description = "A public service of a compose file, and the port on which it serves HTTP inside; may be repeated.")
+    List<String> web = List.of();
+
+    @Option(names = "--without", paramLabel = "SERVICE", description = "Leave a service of a compose file out; may be repeated.")
+    List<String> without = List.of();
+
+    @Option(names = "--as-volume", paramLabel = "FOLDER",
+            description = "Make a folder that a compose file mounts a volume, which begins with its files; may be repeated.")
+    List<String> asVolumes = List.of();
 
     @Option(names = "--profile", paramLabel = "NAME", description = "Turn a profile of a compose file on; may be repeated.")
     List<String> profiles = List.of();

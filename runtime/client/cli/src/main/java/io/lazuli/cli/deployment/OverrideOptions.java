@@ -54,10 +54,24 @@ final class OverrideOptions {
         sources.addTo(all, console);
         Counts.parse(counts).forEach((role, count) -> all.counts().add(role + "=" + count));
         settings.forEach(setting -> all.settings().add(assignment(setting).group()));
-        routes.forEach(route -> all.routes().add(route.contains("=") ? route : "web=" + route));
+        all.routes().addAll(routesWithRoles());
         all.memory().addAll(memories);
         unset.forEach(key -> addUnset(all, key));
         return all;
+    }
+
+    private List<String> routesWithRoles() {
+        return routes.stream().map(route -> route.contains("=") ? route : "web=" + route).toList();
+    }
+
+    /** The routes that the command gives to this role. */
+    List<String> routesOf(String role) {
+        return routesWithRoles().stream().filter(route -> route.startsWith(role + "="))
+                .map(route -> route.substring(role.length() + 1)).toList();
+    }
+
+    boolean takesBackRoutesOf(String role) {
+        return reset || unset.contains(role + ".routes");
     }
 
     List<SettingWarnings.Key> settingKeys() {

@@ -33,7 +33,8 @@ public final class OptionHeadings {
             new Heading(UPDATES, "Building", "--build, --no-build, --build-command, --build-set, --build-secret, --build-unset,"
                     + " --no-cache, --heroku, --no-heroku"),
             new Heading(UPDATES, "Images and compose files",
-                    "--image, --port, --kind, --entrypoint, --user, --workdir, --registry-secret, --web, --profile"),
+                    "--image, --port, --kind, --entrypoint, --user, --workdir, --registry-secret, --web, --profile, --without,"
+                            + " --as-volume"),
             new Heading(UPDATES, "The update", "--staged, --pause-after, --min-ready, --health-timeout, --yes, --fail-on-loss"),
             new Heading(UPDATES, "Packages with a setup", "--setup, --no-setup, --owner"),
             new Heading("init, expose", "The ports 80 and 443",
