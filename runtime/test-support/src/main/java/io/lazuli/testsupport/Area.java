@@ -17,6 +17,7 @@ public final class Area {
     public static final String ALERTS = "alerts";
     public static final String BUILDS = "builds";
     public static final String COMMANDS = "commands";
+    public static final String COMPOSE = "compose";
     public static final String CONSOLE = "console";
     public static final String CONTAINERS = "containers";
     public static final String DATABASES = "databases";

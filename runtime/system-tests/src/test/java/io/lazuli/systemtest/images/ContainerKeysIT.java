@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Embedded secrets, a tmpfs, the time zone, nested mounts and first contents, on a node that is not root. */
-@Tag(Area.IMAGES)
+@Tag(Area.COMPOSE)
 @Needs({Prerequisite.NAMESPACES, Prerequisite.ROUTER, Prerequisite.PYTHON, Prerequisite.CURL, Prerequisite.UIDMAP,
         Prerequisite.BUSYBOX, Prerequisite.RUNC, Prerequisite.BUBBLEWRAP})
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

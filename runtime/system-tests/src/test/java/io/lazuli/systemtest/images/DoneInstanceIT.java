@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Images with {@code restart = on-failure} on a node of a plain {@code up}. A seed counts its runs on a shared volume. */
-@Tag(Area.IMAGES)
+@Tag(Area.COMPOSE)
 @Needs({Prerequisite.NAMESPACES, Prerequisite.ROUTER, Prerequisite.CURL, Prerequisite.BUSYBOX, Prerequisite.RUNC,
         Prerequisite.BUBBLEWRAP})
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** One image with two HTTP servers. Its only instance runs on one of two nodes, and both gateways are asked. */
-@Tag(Area.IMAGES)
+@Tag(Area.COMPOSE)
 @Needs({Prerequisite.NAMESPACES, Prerequisite.ROUTER, Prerequisite.PYTHON, Prerequisite.CURL, Prerequisite.BUSYBOX,
         Prerequisite.RUNC})
 @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

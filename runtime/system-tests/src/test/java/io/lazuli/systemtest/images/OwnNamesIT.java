@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Services that listen on their own names, on a node that is not root. Their Dockerfile has a symbolic mode and a pattern. */
-@Tag(Area.IMAGES)
+@Tag(Area.COMPOSE)
 @Needs({Prerequisite.NAMESPACES, Prerequisite.ROUTER, Prerequisite.PYTHON, Prerequisite.CURL, Prerequisite.UIDMAP,
         Prerequisite.IMAGE_TOOLS, Prerequisite.BUSYBOX, Prerequisite.RUNC, Prerequisite.BUBBLEWRAP})
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
