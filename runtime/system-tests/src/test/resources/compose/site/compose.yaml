@@ -5,6 +5,17 @@ services:
     volumes: ["./www:/site:ro", "/site/cache"]
   api:
     image: ../tools.tar
-    command: >
-      sh -c 'trap exit TERM; mkdir -p /1/api /2; echo api ${RELEASE:-1} > /1/api/index.html; echo admin > /2/index.html;
-      httpd -p api:9000 -h /2; httpd -f -p $$(hostname -i):8000 -h /1 & wait'
+    command: nginx -c /api.conf -e stderr
+    configs: [api.conf]
+configs:
+  api.conf:
+    content: |
+      daemon off;
+      user root root;
+      pid /tmp/pid;
+      events {}
+      http {
+        access_log off;
+        server { listen api:8000; location = /api/ { return 200 "api ${RELEASE:-1}"; } }
+        server { listen api-0:9000; return 200 admin; }
+      }

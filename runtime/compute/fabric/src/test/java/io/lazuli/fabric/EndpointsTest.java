@@ -99,6 +99,15 @@ class EndpointsTest {
     }
 
     @Test
+    void aStagedEndpointHasTheLimitsOfTheRoleThatItReplaces() throws InvalidPackageException {
+        deploy(checked("}, admin { kind = web, image = a, port = 1, client-networks = [10.0.0.0/8]", Overrides.NONE));
+        start(Cause.STAGE, checked("endpoints.admin.port = 1", Overrides.NONE));
+        finish();
+        assertEquals(List.of(List.of("10.0.0.0/8")), WebRoles.served(state).stream().filter(WebRoleInfo::staged)
+                .map(role -> role.exposure().options().clientNetworks()).toList());
+    }
+
+    @Test
     void anEndpointPassesTheChecksOfARolesAddresses() {
         assertRefused("private = true, " + CONSOLE, Overrides.NONE, "is private");
         assertRefused("endpoints." + "e".repeat(60) + ".port = 1", Overrides.NONE, "63 characters");

@@ -441,7 +441,12 @@ final class RequestForwarder {
     }
 
     void tryAnother() {
-        attempts.failed(upstream, loop.nowNanos());
+        // A closed endpoint says nothing against the instance's own port.
+        if (match.endpoint().isEmpty()) {
+            attempts.failed(upstream, loop.nowNanos());
+        } else {
+            attempts.skip(upstream, loop.nowNanos());
+        }
         tryAgain();
     }
 

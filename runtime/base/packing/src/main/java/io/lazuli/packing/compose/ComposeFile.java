@@ -48,6 +48,8 @@ public final class ComposeFile {
         folder.diagnostics().attempt(() -> folder.readVariables(options.envFiles()));
         folder.diagnostics().attempt(() -> readTop(file));
         graph = new ServiceGraph(services, leftOut, folder.diagnostics());
+        services.values().forEach(service -> folder.diagnostics().attempt(
+                () -> service.decideRestart(addresses.isPublic(service.role()) || graph.isAwaitedAsHealthy(service))));
     }
 
     public static boolean isYaml(Path file) {

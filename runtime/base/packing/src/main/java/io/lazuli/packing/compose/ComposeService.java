@@ -168,21 +168,26 @@ final class ComposeService {
         }
     }
 
-    /** The last step, once all services are read. */
+    /** It comes once all services are read. */
     void complete() {
         mounts.decideBinds();
         variables.complete(source, mounts.inlineTexts());
-        if (source.folder().target().knowsComposeKeys() && !restartsAlways()) {
-            keys.put("restart", "on-failure");
-        }
     }
 
-    /** Coolify restarts a service without a policy, unless it is meant to end. */
-    private boolean restartsAlways() {
-        return source.get("deploy").flatMap(deploy -> deploy.get("restart_policy")).flatMap(policy -> policy.get("condition"))
-                .or(() -> source.get("restart")).map(policy -> policy.text().matches("always|unless-stopped|any"))
-                .orElseGet(() -> source.folder().template().hasCoolifySyntax()
-                        && source.get("exclude_from_hc").filter(YamlValue::isTrue).isEmpty());
+    /**
+     * Decides whether an exit with 0 ends it until the next deploy. Without a policy, Coolify restarts all that is not meant to end.
+     *
+     * @param serves whether it is public, or awaited as healthy. Without a policy, such a one must come back
+     */
+    void decideRestart(boolean serves) {
+        boolean mayFinish = source.get("deploy").flatMap(deploy -> deploy.get("restart_policy"))
+                .flatMap(policy -> policy.get("condition")).or(() -> source.get("restart"))
+                .map(policy -> !policy.text().matches("always|unless-stopped|any"))
+                .orElseGet(() -> !serves && (!source.folder().template().hasCoolifySyntax()
+                        || source.get("exclude_from_hc").filter(YamlValue::isTrue).isPresent()));
+        if (mayFinish && source.folder().target().knowsComposeKeys()) {
+            keys.put("restart", "on-failure");
+        }
     }
 
     YamlValue source() {

@@ -158,8 +158,16 @@ final class ServiceGraph {
     }
 
     boolean isJob(ComposeService service) {
+        return isAwaited(service, Condition.COMPLETED);
+    }
+
+    boolean isAwaitedAsHealthy(ComposeService service) {
+        return isAwaited(service, Condition.HEALTHY);
+    }
+
+    private boolean isAwaited(ComposeService service, Condition condition) {
         return dependencies.values().stream().flatMap(List::stream)
-                .anyMatch(each -> each.to().equals(service) && each.condition() == Condition.COMPLETED);
+                .anyMatch(each -> each.to().equals(service) && each.condition() == condition);
     }
 
     void addTo(Map<String, String> keys, ComposeService service) {

@@ -85,12 +85,11 @@ class ComposeFileTest extends ComposeFolderFixture {
         assertEquals(ConfigFactory.parseString("""
                 my-app { kind = web, port = 80, routes = ["/"], image = "shop:1", instances = 2, any-port = true, user = "7:7"
                   aliases = [my_app], command = [sh, "-c", "echo $$(date) \\"$HOME\\""], working-directory = /srv
-                  stop-timeout = 10s, resources { cpu = 500m, memory = 1536M }, depends-on = [migrate], starts-after = [db]
-                  restart = on-failure }
+                  stop-timeout = 10s, resources { cpu = 500m, memory = 1536M }, depends-on = [migrate], starts-after = [db] }
                 migrate { kind = job, image = "shop:1", user = nobody, entrypoint = [], stop-timeout = 10s, depends-on = [db] }
                 db { kind = worker, image = postgres, any-port = true, aliases = [shop_db, sql], stop-timeout = 90s
                   health-check { command = [/bin/sh, "-c", "pg_isready || exit 1"], start-period = 1500ms, retries = 5 }
-                  stop-signal = SIGINT, restart = on-failure, settings { MODE = "010", "a.b" = yes }
+                  stop-signal = SIGINT, settings { MODE = "010", "a.b" = yes }
                   volumes { db-data.path = /var/db, cache.path = /cache } }
                 """), roles(file));
     }
@@ -141,10 +140,12 @@ class ComposeFileTest extends ComposeFolderFixture {
     }
 
     @Test
-    void aServiceMayEndUnlessItIsToRestart() throws Exception {
+    void aServiceMayEndUnlessItIsToRestartOrOthersRelyOnIt() throws Exception {
         String text = """
                 services:
                   seed: {image: x}
+                  my_app: {image: x, depends_on: {db: {condition: service_healthy}}}
+                  db: {image: x}
                   once: {image: x, restart: "no"}
                   tries: {image: x, restart: "on-failure:3"}
                   server: {image: x, restart: unless-stopped}

@@ -15,6 +15,7 @@ import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.instance.InstanceState;
 import io.lazuli.spec.instance.InstanceStatus;
+import io.lazuli.spec.role.RoleKind;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -155,6 +156,10 @@ final class UpdateEvaluator {
     private Verdict verdict(DesiredCopy copy, CopyObservation observation, Update update, long nowMillis) {
         if (copy.isBarred() || (!copy.endedNodes().isEmpty() && update.stage() != UpdateStage.REVERTING)) {
             return bad(copy, copy.endedNodes().getLast().deed(), "");
+        }
+        if (copy.isDone() && copy.spec().kind() == RoleKind.WEB && update.stage() != UpdateStage.REVERTING
+                && watches.containsKey(copy.spec().copy())) {
+            return bad(copy, "has exited with code 0 before it had proved healthy", "");
         }
         if (copy.isDone()) {
             provenRoles.add(roleOf(copy));

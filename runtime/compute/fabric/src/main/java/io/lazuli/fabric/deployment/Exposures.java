@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a role offers while a deployment has two versions. Each instance adds the limits of its own version. Pure. */
@@ -45,13 +46,20 @@ final class Exposures {
      */
     static Exposure staged(WebRoleInfo staged, List<WebRoleInfo> production) {
         NetworkOptions own = staged.exposure().options();
-        NetworkOptions model = production.stream().filter(role -> role.role().equals(staged.role())).findAny()
-                .map(role -> role.exposure().options())
+        NetworkOptions model = predecessor(staged, production).map(role -> role.exposure().options())
                 .or(() -> strictest(production)).orElse(own);
         boolean keepsOwn = model.clientNetworks().isEmpty() || (staged.entities() && !own.clientNetworks().isEmpty());
         return new Exposure(staged.exposure().project(), true, new NetworkOptions(
                 own.ports(), List.of(), own.isPrivate() || model.isPrivate(), (keepsOwn ? own : model).clientNetworks())
                 .withEndpointsOf(own), staged.exposure().anyPort(), staged.exposure().aliases());
+    }
+
+    /** Production's role of that name. It is empty too if the staged role has an endpoint that production serves by another. */
+    static Optional<WebRoleInfo> predecessor(WebRoleInfo staged, List<WebRoleInfo> production) {
+        Set<String> names = staged.andEndpoints().map(WebRoleInfo::role).collect(Collectors.toSet());
+        List<WebRoleInfo> serving = production.stream()
+                .filter(role -> role.andEndpoints().map(WebRoleInfo::role).anyMatch(names::contains)).toList();
+        return serving.stream().filter(role -> serving.size() == 1 && role.role().equals(staged.role())).findAny();
     }
 
     /** The endpoints of a role that is new to HTTP have only their default names until the update ends, as the role has. */

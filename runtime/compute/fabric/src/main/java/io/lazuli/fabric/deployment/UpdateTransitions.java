@@ -124,7 +124,9 @@ final class UpdateTransitions {
         // Whoever repeats a command whose update was kept must not get a success. Its failed roles start again.
         Optional<FirstStart> retried = versions.firstStart()
                 .filter(first -> same && !state.stopped() && versions.number() > 1 && versions.unjudgedFirst().isPresent());
-        if (same && retried.isEmpty()) {
+        boolean runsDoneCopies = start.cause() == Cause.DEPLOY && underTest().isEmpty()
+                && versions.done().stream().anyMatch(done -> done.isIn(current));
+        if (same && retried.isEmpty() && !runsDoneCopies) {
             return Decision.nothing();
         }
         Optional<Version> underTest = underTest();

@@ -118,7 +118,7 @@ public final class WebRoles {
      * may have been renamed. Its instances add their own. An entity role has only production's instances, so it keeps its own.
      */
     private static WebRoleInfo guarded(WebRoleInfo staged, List<WebRoleInfo> production) {
-        return production.stream().filter(role -> role.role().equals(staged.role())).findAny()
+        return Exposures.predecessor(staged, production)
                 .or(() -> production.stream().max(Comparator.comparing(role -> role.signIn().mode()))).map(WebRoleInfo::signIn)
                 .filter(rule -> rule.isOn() && !(staged.entities() && staged.signIn().mode().compareTo(rule.mode()) >= 0))
                 .map(staged::withSignIn).orElse(staged);

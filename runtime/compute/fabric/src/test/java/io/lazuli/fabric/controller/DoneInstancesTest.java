@@ -113,6 +113,24 @@ class DoneInstancesTest {
     }
 
     @Test
+    void aDeployThatChangesNothingRunsOnlyWhatIsDone() {
+        deploy(SHOP);
+        List<CopyId> db = copies("db");
+        update(Cause.DEPLOY, SHOP);
+        assertEquals(2, runs);
+        assertEquals(db, copies("db"));
+    }
+
+    @Test
+    void anUpdateWhoseWebRoleEndsBeforeItHasProvedHealthyIsUndone() {
+        deploy(SHOP);
+        cloud.update("shop", Cause.DEPLOY, roles(SHOP + "web.restart = on-failure, web.settings.ENDS = yes"));
+        cloud.settle();
+        assertEquals(Outcome.FAILED, state().versions().history().getLast().outcome());
+        assertEquals(InstancePhase.READY, phases().getLast());
+    }
+
+    @Test
     void aSetOrARollbackRunsItOnlyIfItsRoleChanges() {
         deploy(SHOP);
         update(Cause.SET, SHOP + "db.settings.A = 1");

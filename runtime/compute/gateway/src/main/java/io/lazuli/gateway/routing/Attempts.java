@@ -92,7 +92,8 @@ public final class Attempts {
         return refusals < MAX_REFUSALS;
     }
 
-    private void skip(Upstream upstream, long nowNanos) {
+    /** Only this request leaves the instance out. */
+    public void skip(Upstream upstream, long nowNanos) {
         failed.add(upstream);
         backoffEndNanos = nowNanos + BACKOFF_NANOS;
     }

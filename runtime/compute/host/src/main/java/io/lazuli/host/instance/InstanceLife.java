@@ -163,12 +163,12 @@ public final class InstanceLife {
     }
 
     /**
-     * Whether an exit with 0 completes the work of this run. It does not if the run was asked to stop.
+     * Whether an exit with 0 completes the work of this run. It does not if the run was asked to stop, or is UNHEALTHY.
      *
      * @param mustServe whether it has failed unless it was READY
      */
     boolean canFinish(long run, boolean mustServe) {
-        return isWanted(run) && (ready || !mustServe);
+        return isWanted(run) && state != InstanceState.UNHEALTHY && (ready || !mustServe);
     }
 
     /** Takes the place of {@link #ended} for a run that has completed its work. */

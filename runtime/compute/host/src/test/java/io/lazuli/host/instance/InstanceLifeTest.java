@@ -57,6 +57,13 @@ class InstanceLifeTest {
     }
 
     @Test
+    void aRunCannotFinishWhileItIsUnhealthy() {
+        life.ready(1, 100);
+        life.failing(1, "no answer", 200);
+        assertEquals(List.of(false, false), List.of(life.canFinish(1, false), life.canFinish(1, true)));
+    }
+
+    @Test
     void aDoneInstanceRunsAgainWhenItsRoleMayNotFinishAnyMore() {
         assertEquals(List.of(), life.mustRun(50));
         life.completed(100);
