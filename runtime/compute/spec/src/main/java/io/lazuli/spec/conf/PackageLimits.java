@@ -14,6 +14,8 @@ public final class PackageLimits {
     public static final int MAX_ROLES = 100;
     public static final int MAX_INSTANCES_PER_ROLE = 1_000;
     public static final int MAX_SETTINGS_PER_ROLE = 256;
+    /** The sample {@code .env} of an application may list hundreds of empty variables. */
+    public static final int MAX_SETTINGS_PER_IMAGE = 512;
     public static final int MAX_SETTING_NAME_CHARS = 128;
     public static final int MAX_SETTING_VALUE_CHARS = 8 << 10;
     public static final int MIN_MEMORY_MIB = 16;

@@ -148,9 +148,12 @@ public final class RoleKeyTable {
                     "How many run; a cloud allows 200 unless `lazuli.fabric.max-instances-per-role` says otherwise.")
                     .in(ROLE, "instances").byDefault("1", role -> role.is(RoleKind.JOB) ? 0 : 1).only(NO_JOBS)
                     .setBy("--count").with(IN_PLACE, NOT_NULL).shownIf(ALWAYS),
-            key("settings", entries("up to 256 texts, numbers and booleans by name", RoleSettings::read, value -> value),
+            key("settings", entries("up to 256 texts, numbers and booleans by name; 512 for an image", RoleSettings::read,
+                    value -> value),
                     "A class reads them with `context.setting(NAME)`, and a program gets them as variables.")
-                    .in(ROLE, "settings").setBy("--set").with(NOT_NULL),
+                    .in(ROLE, "settings").setBy("--set").with(NOT_NULL)
+                    .sinceIf(RoleFeature.several(FormatLevel.COMPOSE, "more than 256 settings for an image"),
+                            role -> role.settingNames().size() > PackageLimits.MAX_SETTINGS_PER_ROLE),
             derived("").addedTo(ROLE, "secrets", RoleFeature.SECRETS),
             key("required-settings", list("a list of names", RoleSettings::required, ", "),
                     "The settings that must have a value when the package is deployed.").setBy(PACKAGE_ONLY).with(NOT_NULL),

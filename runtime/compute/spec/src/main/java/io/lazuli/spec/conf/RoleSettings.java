@@ -43,9 +43,10 @@ final class RoleSettings {
     }
 
     static void check(String role, Map<String, String> settings, boolean image) throws InvalidPackageException {
-        if (settings.size() > PackageLimits.MAX_SETTINGS_PER_ROLE) {
+        int most = image ? PackageLimits.MAX_SETTINGS_PER_IMAGE : PackageLimits.MAX_SETTINGS_PER_ROLE;
+        if (settings.size() > most) {
             throw new InvalidPackageException(Code.OUT_OF_RANGE, "role '" + role + "' can have at most "
-                    + PackageLimits.MAX_SETTINGS_PER_ROLE + " settings, not " + settings.size());
+                    + most + " settings, not " + settings.size());
         }
         for (Map.Entry<String, String> setting : settings.entrySet()) {
             checkName(role, setting.getKey(), image);
