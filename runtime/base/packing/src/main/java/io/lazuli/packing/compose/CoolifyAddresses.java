@@ -159,11 +159,14 @@ final class CoolifyAddresses {
                 .map(found -> Integer.valueOf(found.group(1)));
     }
 
-    /** The values of all address variables. A name with a port has the real address too, which lacks that port. */
-    Map<String, String> variables(PublicAddresses served) {
+    void routeGivenHosts(PublicAddresses served) {
         declarations.stream().filter(declaration -> portOf(declaration).address().equals(declaration.variable().id()))
                 .forEach(declaration -> givenAddress(declaration.variable().id())
                         .ifPresent(text -> served.useHost(portOf(declaration), text)));
+    }
+
+    /** The values of all address variables. A name with a port has the real address too, which lacks that port. */
+    Map<String, String> variables(PublicAddresses served) {
         Map<String, String> values = new HashMap<>();
         for (Variable variable : mentioned) {
             String url = url(variable, served);

@@ -54,15 +54,20 @@ final class CoolifyTemplate implements Template {
 
     static Optional<Template> find(YamlValue top, List<YamlValue> services) {
         String text = top.folder().text();
-        boolean marked = HEAD.matcher(text).find() || services.stream().anyMatch(CoolifyTemplate::hasOwnKeys);
+        boolean hasOwnKeys = services.stream().anyMatch(CoolifyTemplate::hasOwnKeys);
+        boolean marked = hasOwnKeys || HEAD.matcher(text).find();
         if (!marked && !NAME.matcher(text).find()) {
             return Optional.empty();
         }
         CoolifyTemplate template = new CoolifyTemplate(top, services, marked);
+        Optional<String> unset = template.unsetGeneratedVariable();
+        // An earlier cloud takes what is an ordinary compose file, and refuses to generate values.
+        if (!top.folder().target().knowsComposeKeys() && unset.isEmpty() && !hasOwnKeys) {
+            return Optional.empty();
+        }
         if (marked || template.addresses.isDeclared()) {
             return Optional.of(template);
         }
-        Optional<String> unset = template.unsetGeneratedVariable();
         unset.ifPresent(name -> top.warn(name + " is not set, so this is read as a template of Coolify, which generates it"));
         return unset.map(any -> template);
     }
@@ -133,11 +138,15 @@ final class CoolifyTemplate implements Template {
             Optional.ofNullable(folder.variables().get(name)).ifPresent(value -> generated.give(references.get(name), value));
         }));
         boolean allPlain = generated.decide(folder, top.line(), hasInlineFiles);
-        Map<String, String> urls = addresses.variables(served);
-        // With all its values given it is an ordinary compose file.
-        if (allPlain && addresses.areGiven() && !hasInlineFiles) {
+        // With all its values given it is an ordinary compose file, which gives a live deployment no route either.
+        boolean ordinary = allPlain && addresses.areGiven() && !hasInlineFiles;
+        if (!ordinary || folder.target().roles().isEmpty()) {
+            addresses.routeGivenHosts(served);
+        }
+        if (ordinary) {
             return;
         }
+        Map<String, String> urls = addresses.variables(served);
         references.forEach((name, reference) -> folder.variables().put(name, generated.withPlainValues(reference)));
         urls.forEach(folder.variables()::putIfAbsent);
         defined.addAll(references.keySet());

@@ -76,11 +76,16 @@ final class DokployTemplate implements Template {
         }
         SourceLine first = new SourceLine(file.toString(), 1);
         String text = ComposeFolder.read(file, first);
+        // Other tools have a file of this name too.
+        if (!CONFIG.matcher(text).find()) {
+            return Optional.empty();
+        }
+        if (!top.folder().target().knowsComposeKeys() && !top.folder().text().contains(MountedFiles.TEMPLATE_FOLDER)) {
+            top.warn(file + " is ignored until the cloud is upgraded");
+            return Optional.empty();
+        }
         try {
-            // Other tools have a file of this name too.
-            return CONFIG.matcher(text).find()
-                    ? Optional.of(new DokployTemplate(new TomlMapper().readTree(text), services, top.folder(), first))
-                    : Optional.empty();
+            return Optional.of(new DokployTemplate(new TomlMapper().readTree(text), services, top.folder(), first));
         } catch (JsonProcessingException e) {
             int number = Optional.ofNullable(e.getLocation()).map(JsonLocation::getLineNr).orElse(1);
             throw new SourceLine(file.toString(), Math.max(number, 1))

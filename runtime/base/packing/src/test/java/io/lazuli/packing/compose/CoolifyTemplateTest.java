@@ -97,6 +97,15 @@ class CoolifyTemplateTest extends ComposeFolderFixture {
     }
 
     @Test
+    void anEarlierCloudGetsWhatHasAllItsPasswordsAsAnOrdinaryFile() throws Exception {
+        write(".env", "SERVICE_PASSWORD_DB=mine");
+        write("template.toml", "[config.env]\nSERVICE_URL_APP = 'other'");
+        ComposeFile file = read(ORDINARY, OPTIONS, EARLIER_CLOUD);
+        assertEquals(Map.of("PASSWORD", "mine"), file.settings().get("app"));
+        assertFalse(file.isPublic());
+    }
+
+    @Test
     void anEmptyValueDoesNotDisplaceASecret() throws Exception {
         write(".env", "SERVICE_PASSWORD_DB=");
         assertEquals("", read(ORDINARY).settings().get("app").get("PASSWORD"));
