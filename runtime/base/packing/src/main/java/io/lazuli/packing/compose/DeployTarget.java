@@ -41,6 +41,11 @@ public interface DeployTarget {
         return false;
     }
 
+    /** Whether that volume has a snapshot. Until then its first start may have failed. */
+    default boolean hasStoredVolume(String volume) {
+        return hasVolume(volume);
+    }
+
     /** The host that a person has given to this web role or endpoint. */
     default Optional<String> hostOf(String listener) {
         return Optional.empty();

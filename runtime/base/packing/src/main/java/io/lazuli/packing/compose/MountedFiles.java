@@ -112,11 +112,11 @@ final class MountedFiles {
     private Optional<String> reasonForVolume(Bind bind, String name) {
         Path path = bind.path();
         boolean blank = isBlank(bind);
+        if (needsFirstContent(bind, name)) {
+            return Optional.of("and begins with the files of the folder; later deploys do not send them");
+        }
         if (folder.target().hasVolume(name)) {
             return Optional.of(blank ? "which keeps its files" : "so the folder is not sent; 'lazuli volume put' adds files");
-        }
-        if (asVolumes.containsKey(path) && !blank) {
-            return Optional.of("and begins with the files of the folder; later deploys do not send them");
         }
         boolean isDirectory = Files.isDirectory(path) || directories.contains(path)
                 || !(isNamedLikeFile(path.toString()) || isNamedLikeFile(bind.target()));
@@ -129,8 +129,11 @@ final class MountedFiles {
 
     /** The path in the package of what a new volume begins with. */
     Optional<String> firstContent(Bind bind, String volume) {
-        return asVolumes.containsKey(bind.path()) && !folder.target().hasVolume(volume) && !isBlank(bind)
-                ? Optional.of(addFromDisk(bind)) : Optional.empty();
+        return needsFirstContent(bind, volume) ? Optional.of(addFromDisk(bind)) : Optional.empty();
+    }
+
+    private boolean needsFirstContent(Bind bind, String volume) {
+        return asVolumes.containsKey(bind.path()) && !folder.target().hasStoredVolume(volume) && !isBlank(bind);
     }
 
     /** Refuses what the command has named as a volume in vain. */

@@ -35,7 +35,7 @@ final class ComposeTarget implements DeployTarget {
     private final TemplateSecrets secrets;
     private List<ConfigApi.Setting> settings;
     private Map<String, List<String>> packageRoutes;
-    private Set<String> volumes;
+    private List<VolumeApi.Summary> volumes;
 
     ComposeTarget(ImageApplication.Resolved cloud, AdminClient admin, OverrideOptions overrides) {
         this.cloud = cloud;
@@ -128,15 +128,19 @@ final class ComposeTarget implements DeployTarget {
 
     @Override
     public boolean hasVolume(String volume) {
-        return volumes().contains(volume);
+        return volumes().stream().anyMatch(known -> known.name().equals(volume));
+    }
+
+    @Override
+    public boolean hasStoredVolume(String volume) {
+        return volumes().stream().anyMatch(known -> known.name().equals(volume) && known.newest() != null);
     }
 
     /** Also those that are kept after a removal. */
-    Set<String> volumes() {
+    List<VolumeApi.Summary> volumes() {
         if (volumes == null) {
             volumes = Lookup.find(admin, VolumeApi.LIST, new VolumeApi.ListVolumes(cloud.name())).stream()
-                    .flatMap(all -> all.volumes().stream()).filter(volume -> volume.id() != null).map(VolumeApi.Summary::name)
-                    .collect(Collectors.toSet());
+                    .flatMap(all -> all.volumes().stream()).filter(volume -> volume.id() != null).toList();
         }
         return volumes;
     }

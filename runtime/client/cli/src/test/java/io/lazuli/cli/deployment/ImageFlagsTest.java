@@ -37,6 +37,8 @@ class ImageFlagsTest {
         assertEquals(80, ConfigFactory.parseString(output.out()).getInt("roles.db.port"));
         assertFalse(output.toString().contains("hunter2"));
         assertRefused(file + " --web app:80", "SERVICE is one of db");
+        assertRefused(file + " --web db:80 --web none", "cannot stand beside");
+        assertRefused(file + " --web db:80/api --web db:81/api", "would both take /api");
         assertRefused(file + " --port 80", "--web SERVICE:PORT");
         assertRefused(folder.toString(), "compose.yml, deploy that file");
     }
