@@ -13,6 +13,7 @@ import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,8 +50,8 @@ class ComposeIT {
     @BeforeAll
     static void start() throws Exception {
         machine = new SealedMachine("lazuli-compose", "");
-        assertEquals(0,
-                new ProcessBuilder("cp", "-r", "src/test/resources/compose", machine.home().toString()).start().waitFor());
+        assertEquals(0, new ProcessBuilder("cp", "-r", "src/test/resources/compose", "src/test/resources/images/load.py",
+                machine.home().toString()).start().waitFor());
         write("ids", "65534:200000:65536\n");
         write("second.env", "RELEASE=2");
         machine.runAsRoot("sh", "-c", "mount --bind ids /etc/subuid && mount --bind ids /etc/subgid");
@@ -100,18 +101,30 @@ class ComposeIT {
 
     @Test
     @Order(2)
-    void aFrontEndAndItsApiStayPublicThroughAnUpdate() {
+    void aFrontEndAndItsApiStayPublicThroughAnUpdate() throws IOException {
         String told = machine.lazuli(SITE + " --web front:8080 --web api:8000/api --web api:9000");
         assertTrue(told.contains("http://api-site.localhost"), told);
         assertEquals(List.of("front", "api 1", "api 1", "admin"), siteAnswers());
+        Process ofEndpoint = machine.start("python3 load.py site.localhost /api/ 20");
+        Process ofRole = machine.start("python3 load.py api-site.localhost / 20");
 
         machine.lazuli(SITE + " --env-file second.env");
 
+        Set<String> answers = answersOf(ofEndpoint);
+        assertTrue(!answers.isEmpty() && Set.of("api 1", "api 2").containsAll(answers), answers::toString);
+        assertEquals(Set.of("admin"), answersOf(ofRole));
         assertEquals(List.of("front", "api 2", "api 2", "admin"), siteAnswers());
         machine.lazuli(SITE + " --env-file second.env --route front=own.localhost");
         assertTrue(machine.lazuli("diff site compose/site/compose.yaml --env-file second.env").contains("Nothing would change."));
         assertEquals(List.of("front", "api 2"), List.of(get("own", ""), get("own", "api/")));
         machine.lazuli(SITE + " --env-file second.env --unset front.routes");
+    }
+
+    private static Set<String> answersOf(Process load) throws IOException {
+        load.getOutputStream().close();
+        List<String> answers = load.inputReader().lines().toList();
+        System.out.println("An update of the API had " + answers.size() + " requests");
+        return Set.copyOf(answers);
     }
 
     private static List<String> siteAnswers() {
