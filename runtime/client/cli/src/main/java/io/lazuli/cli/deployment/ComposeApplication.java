@@ -50,6 +50,7 @@ final class ComposeApplication implements ImageApplication {
         }
         if (!flags.web.isEmpty()) {
             options = options.withWeb(flags.web.stream().filter(text -> !text.equals(NO_WEB)).map(this::web).toList());
+            compose = readOffline();
         }
     }
 
