@@ -190,16 +190,32 @@ final class RestoreRun {
         });
     }
 
-    /** One kind after the other. No work goes on when this has returned or thrown. */
+    /**
+     * One kind after the other. Secrets that are replaced come last: their new versions update the deployments that run, and an
+     * update would keep those from being replaced. No work goes on when this has returned or thrown.
+     */
     private void forEachToRestore(Work work) {
         context.reporter().begin(totalBytes);
         passedItems = 0;
+        BitSet replacedSecrets = new BitSet();
         try (Workers workers = new Workers(PARALLEL_ITEMS)) {
             for (ItemKind kind : generation.manifest().kinds()) {
+                int firstPlace = passedItems;
                 forEachWanted(kind, stored -> {
                     int place = passedItems++;
-                    if (toRestore.get(place) && !isLeftOut(stored.item())) {
+                    if (kind.equals(ItemKind.SECRET) && toReplace.get(place)) {
+                        replacedSecrets.set(place - firstPlace);
+                    } else if (toRestore.get(place) && !isLeftOut(stored.item())) {
                         workers.run(() -> work.on(stored, toReplace.get(place)));
+                    }
+                });
+                workers.awaitAll();
+            }
+            if (!replacedSecrets.isEmpty()) {
+                passedItems = 0;
+                forEachWanted(ItemKind.SECRET, stored -> {
+                    if (replacedSecrets.get(passedItems++)) {
+                        workers.run(() -> work.on(stored, true));
                     }
                 });
                 workers.awaitAll();

@@ -43,6 +43,24 @@ class ProjectRestoreTest extends RepositoryFixture {
     }
 
     @Test
+    void theSecretsOfATemplateAreReplacedWithTheirDeploymentAndAfterIt() {
+        put(ItemKind.SECRET, "", "team/site.template.KEY").put(Item.PROJECT, "team");
+        put(ItemKind.DEPLOYMENT, "", "site").put(Item.PROJECT, "team").putArray(Item.SECRETS).add("used")
+                .add("site.template.KEY");
+        backup();
+        MemoryCloud target = empty();
+        restoreOptions.items = List.of(new ItemName(ItemKind.DEPLOYMENT, "site"));
+        restoreOptions.into(target);
+        List<String> finished = new CopyOnWriteArrayList<>();
+        target.before = call -> finished.addAll(call.startsWith("finish ") ? List.of(call.substring(7)) : List.of());
+        restoreOptions.replace = true;
+
+        restoreOptions.into(target);
+
+        assertEquals(List.of("site", "team/site.template.KEY"), finished);
+    }
+
+    @Test
     void anAccountBringsItsProject() {
         restoreOptions.accounts = List.of("wiki");
 
