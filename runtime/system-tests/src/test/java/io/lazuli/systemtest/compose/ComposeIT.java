@@ -241,6 +241,7 @@ class ComposeIT {
         assertNotes(1, 1);
 
         machine.lazuli("restore backups --passphrase-file passphrase --deployment notes --replace");
+        Await.until("it has the restored versions", () -> !machine.lazuli("config notes").contains("version 1"));
         machine.lazuli("start notes");
         assertNotes(1, 6);
         machine.lazuli(NOTES + " --env-file second.env");

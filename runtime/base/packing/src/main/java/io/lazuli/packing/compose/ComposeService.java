@@ -175,7 +175,7 @@ final class ComposeService {
     }
 
     /**
-     * Decides whether an exit with 0 ends it until the next deploy. Without a policy, Coolify restarts all that is not meant to end.
+     * Decides whether an exit with 0 ends it until the next deploy. Coolify restarts all that is not meant to end.
      *
      * @param serves whether it is public, or awaited as healthy. Without a policy, such a one must come back
      */
