@@ -135,10 +135,10 @@ public final class ComposeFile {
 
     /** Returns those that have keys. */
     private List<YamlValue> withoutLeftOut(YamlValue all) {
+        List<String> keys = all.entries().stream().map(YamlValue::key).toList();
         for (String given : options.without()) {
-            all.entries().stream().filter(service -> service.key().equals(given) || service.key().replace('_', '-').equals(given))
-                    .findFirst().ifPresentOrElse(service -> leftOut.add(service.key()),
-                            () -> all.refuse("has no '" + given + "' that --without could leave out"));
+            keys.stream().filter(key -> (keys.contains(given) ? key : inPlainLetters(key)).equals(given)).findFirst()
+                    .ifPresentOrElse(leftOut::add, () -> all.refuse("has no '" + given + "' that --without could leave out"));
         }
         return all.entries().stream().filter(service -> service.isMapping() && !leftOut.contains(service.key())).toList();
     }
@@ -181,11 +181,15 @@ public final class ComposeFile {
 
     /** The name of a role, volume or deployment for a name of the file: {@code my_db} gives {@code my-db}. */
     static String plainName(String given, SourceLine line) {
-        String plain = given.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9-]", "-").replaceAll("^-+|(?<!-)-++$", "");
+        String plain = inPlainLetters(given);
         if (plain.isEmpty() || plain.length() > MAX_NAME_CHARS) {
             throw line.refusal("'" + given + "' cannot be a name; use 1 to " + MAX_NAME_CHARS + " letters, digits and hyphens");
         }
         return plain;
+    }
+
+    private static String inPlainLetters(String given) {
+        return given.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9-]", "-").replaceAll("^-+|(?<!-)-++$", "");
     }
 
     /** The name that the file or {@code COMPOSE_PROJECT_NAME} gives the deployment. */

@@ -1,5 +1,7 @@
 package io.lazuli.packing.compose;
 
+import static io.lazuli.kernel.HostPort.MAX_PORT;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,7 +24,6 @@ final class CoolifyAddresses {
     private static final Pattern HEAD_PORT = Pattern.compile("(?m)^# port: *+([1-9]\\d{0,4})\\b");
     private static final Pattern INNER_PORT = Pattern.compile("(?:.*:)?([1-9]\\d{0,4})(?:/tcp)?");
     private static final int HTTP_PORT = 80;
-    private static final int MAX_PORT = 65_535;
     private static final int MAX_DECLARATIONS = 200;
 
     private final YamlValue top;

@@ -1,5 +1,7 @@
 package io.lazuli.packing.compose;
 
+import static io.lazuli.kernel.HostPort.MAX_PORT;
+
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -31,7 +33,6 @@ final class DokployTemplate implements Template {
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{[A-Za-z_]\\w*+(?::?[-+?][^{}]*+)?}");
     private static final Pattern URL_OF_DOMAIN = Pattern.compile("(?:\\w++://)?" + DokployVariables.DOMAIN_MARK + "/?");
     private static final Pattern CONFIG = Pattern.compile("(?m)^\\h*+\\[{0,2}config[].]");
-    private static final int MAX_PORT = 65_535;
     private static final int MAX_DOMAINS = 200;
     private static final int MAX_MOUNTS = 1_000;
 

@@ -173,6 +173,18 @@ class ComposeFileTest extends ComposeFolderFixture {
                 .contains("has no 'proxy'"));
     }
 
+    @Test
+    void aServiceIsLeftOutByItsOwnNameOrElseByThatOfItsRole() throws Exception {
+        String text = """
+                services:
+                  Web: {image: kept}
+                  web: {image: other}
+                """;
+        assertEquals("kept", roles(read(text, without("web"), DeployTarget.UNKNOWN)).getString("web.image"));
+        assertEquals(Set.of("app"), roles(read("services: {app: {image: x}, Edge.Proxy: {image: x}}",
+                without("edge-proxy"), DeployTarget.UNKNOWN)).root().keySet());
+    }
+
     private static ComposeOptions without(String service) {
         return new ComposeOptions(Map.of(), List.of(), List.of(), true, List.of(service), List.of(), Optional.empty());
     }
