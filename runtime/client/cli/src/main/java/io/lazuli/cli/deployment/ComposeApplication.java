@@ -36,6 +36,8 @@ final class ComposeApplication implements ImageApplication {
     private ComposeOptions options;
     private ComposeFile compose;
     private Optional<ComposeTarget> target = Optional.empty();
+    /** It holds unless a cloud is asked, which may have the volumes that take the place of the refused folders. */
+    private Optional<CliException> offlineRefusal = Optional.empty();
 
     ComposeApplication(Path file, SourceRequest request) {
         ImageFlags flags = request.imageFlags();
@@ -56,9 +58,11 @@ final class ComposeApplication implements ImageApplication {
 
     /** A folder that cannot be sent is no fault if it turns out to be a volume of the deployment. */
     private ComposeFile readOffline() {
+        offlineRefusal = Optional.empty();
         try {
             return read(offline(false));
         } catch (CliException refused) {
+            offlineRefusal = Optional.of(refused);
             try {
                 return ComposeFile.read(file, options, offline(true));
             } catch (ComposeException alsoWithVolumes) {
@@ -164,8 +168,8 @@ final class ComposeApplication implements ImageApplication {
 
     @Override
     public String serviceConf(Optional<Deployment> live, ImageLock lock) {
-        if (target.isEmpty()) {
-            compose = read(offline(false));
+        if (target.isEmpty() && offlineRefusal.isPresent()) {
+            throw offlineRefusal.get();
         }
         String conf = compose.serviceConf();
         compose.warnings().forEach(warning -> console.note("lazuli: warning: " + warning));
@@ -183,8 +187,7 @@ final class ComposeApplication implements ImageApplication {
     @Override
     public void addTo(Overrides given, Optional<Deployment> live, Supplier<AdminClient> admin) {
         target.ifPresent(known -> known.secrets().addTo(given, compose));
-        live.filter(deployment -> !given.reset() && !deployment.roles().isEmpty())
-                .map(deployment -> ComposeSettings.of(admin.get(), deployment)).orElse(ComposeSettings.NONE)
+        target.filter(any -> !given.reset()).map(ComposeTarget::liveSettings).orElse(ComposeSettings.NONE)
                 .addTo(given, compose.settings());
     }
 

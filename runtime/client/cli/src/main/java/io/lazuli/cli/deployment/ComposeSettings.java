@@ -1,17 +1,10 @@
 package io.lazuli.cli.deployment;
 
-import static io.lazuli.cli.admin.Patience.patiently;
-
 import io.lazuli.api.fabric.ConfigApi;
-import io.lazuli.api.fabric.Deployment;
-import io.lazuli.api.fabric.OfDeployment;
-import io.lazuli.api.fabric.PackageApi;
 import io.lazuli.api.secret.SecretApi;
-import io.lazuli.cli.admin.AdminClient;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,13 +19,6 @@ import java.util.stream.Stream;
 record ComposeSettings(String deployment, List<ConfigApi.Setting> live, Map<String, List<String>> sentBefore) {
 
     static final ComposeSettings NONE = new ComposeSettings("", List.of(), Map.of());
-
-    static ComposeSettings of(AdminClient admin, Deployment deployment) {
-        return patiently(() -> new ComposeSettings(deployment.name(),
-                admin.call(ConfigApi.SHOW, new OfDeployment(deployment.name())).settings(),
-                Objects.requireNonNullElse(admin.call(PackageApi.SETTINGS, new PackageApi.OfPackage(deployment.packageDigest()))
-                        .requiredByImages(), Map.of())));
-    }
 
     /** The command's own values, secrets, and values of the whole deployment go before those of the file. */
     void addTo(Overrides given, Map<String, Map<String, String>> wanted) {

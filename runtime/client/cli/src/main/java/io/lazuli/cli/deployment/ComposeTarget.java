@@ -19,6 +19,7 @@ import java.net.URI;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -34,7 +35,7 @@ final class ComposeTarget implements DeployTarget {
     private final OverrideOptions overrides;
     private final TemplateSecrets secrets;
     private List<ConfigApi.Setting> settings;
-    private Map<String, List<String>> packageRoutes;
+    private PackageApi.DeclaredSettings declared;
     private List<VolumeApi.Summary> volumes;
 
     ComposeTarget(ImageApplication.Resolved cloud, AdminClient admin, OverrideOptions overrides) {
@@ -77,6 +78,21 @@ final class ComposeTarget implements DeployTarget {
         return settings;
     }
 
+    /** What earlier deploys of the file have sent, and what people have set since. */
+    ComposeSettings liveSettings() {
+        return roles().isEmpty() ? ComposeSettings.NONE : new ComposeSettings(cloud.name(), settings(),
+                Objects.requireNonNullElse(declared().requiredByImages(), Map.of()));
+    }
+
+    /** Only a deployment with roles has a package to ask about. */
+    private PackageApi.DeclaredSettings declared() {
+        if (declared == null) {
+            String digest = cloud.live().orElseThrow().packageDigest();
+            declared = patiently(() -> admin.call(PackageApi.SETTINGS, new PackageApi.OfPackage(digest)));
+        }
+        return declared;
+    }
+
     @Override
     public boolean hasSetting(String key) {
         return settings().stream().anyMatch(setting -> setting.key().equals(key));
@@ -89,14 +105,11 @@ final class ComposeTarget implements DeployTarget {
     /** The package has the choice of {@code --web}. Routes that a person has set would hide it. */
     @Override
     public List<WebPort> webPorts() {
-        if (packageRoutes == null) {
-            packageRoutes = publicRoles().findAny().flatMap(any -> cloud.live()).map(live -> patiently(() ->
-                    admin.call(PackageApi.SETTINGS, new PackageApi.OfPackage(live.packageDigest()))).routes()).orElse(Map.of());
-        }
         return publicRoles().flatMap(role -> listenersOf(role).flatMap(listener -> portsOf(role, listener))).toList();
     }
 
     private Stream<WebPort> portsOf(Deployment.Role role, Deployment.Endpoint listener) {
+        Map<String, List<String>> packageRoutes = Objects.requireNonNullElse(declared().routes(), Map.of());
         List<String> paths = Stream.concat(Stream.of(WebPort.ROOT).filter(any -> listener.name().equals(WEB)),
                 packageRoutes.getOrDefault(listener.name(), List.of()).stream().filter(route -> route.startsWith("/"))).toList();
         // The role keeps its own port, although an endpoint without a path would come first.
