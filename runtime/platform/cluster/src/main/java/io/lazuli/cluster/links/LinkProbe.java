@@ -38,6 +38,8 @@ public record LinkProbe(
 
     private static final String CLUSTER = "cluster";
     private static final String RAFT = "raft";
+    /** Every version has this actor. */
+    private static final String GUARDIAN = "/user";
     private static final List<String> PORTS = List.of(CLUSTER, RAFT, "chunk");
     /** Long enough for a lost packet to be sent again. */
     private static final int CONNECT_TIMEOUT_MILLIS = 1_300;
@@ -74,7 +76,7 @@ public record LinkProbe(
         if (Blocking.await(connect(via)) != Port.OPEN) {
             return Optional.empty();
         }
-        return identify(via).flatMap(ActorIdentity::getActorRef).map(Adapter::<LinkWitness.Command>toTyped)
+        return identify(via, GUARDIAN + "/" + LinkWitness.NAME).map(Adapter::<LinkWitness.Command>toTyped)
                 .flatMap(actor -> Blocking.await(Asking.ask(actor,
                                 (ActorRef<LinkWitness.Answer> replyTo) -> new LinkWitness.Ask(witness, targets, replyTo),
                                 REPORT_TIMEOUT, system)
@@ -94,7 +96,7 @@ public record LinkProbe(
         Map<String, CompletableFuture<Port>> attempts =
                 names.stream().collect(Collectors.toMap(name -> name, name -> connect(peer.endpoints().get(name))));
         // After a message to a closed port, Pekko would go on trying to connect.
-        boolean answered = Blocking.await(attempts.get(CLUSTER)) == Port.OPEN && identify(address).isPresent();
+        boolean answered = Blocking.await(attempts.get(CLUSTER)) == Port.OPEN && identify(address, GUARDIAN).isPresent();
         Map<Port, List<String>> ports = names.stream().collect(Collectors.groupingBy(name -> Blocking.await(attempts.get(name))));
         boolean heard = ping.map(Blocking::await).orElse(false)
                 || voter.flatMap(one -> replicas.filter(own -> own.raft().hasHeard(one, HEARD_WITHIN_MILLIS))).isPresent();
@@ -102,11 +104,12 @@ public record LinkProbe(
                 ports.getOrDefault(Port.REFUSING, List.of()), ports.getOrDefault(Port.SILENT, List.of()));
     }
 
-    /** Every version answers this, and the answer tells whether the node has a {@link LinkWitness}. */
-    private Optional<ActorIdentity> identify(String address) {
-        String path = "pekko://" + system.name() + "@" + address + "/user/" + LinkWitness.NAME;
+    /** An answer without an actor proves nothing. Pekko gives it on this node too, if it cannot send the question. */
+    private Optional<org.apache.pekko.actor.ActorRef> identify(String address, String actorPath) {
+        String path = "pekko://" + system.name() + "@" + address + actorPath;
         return Blocking.await(Patterns.ask(Adapter.toClassic(system).actorSelection(path), new Identify(""), ANSWER_TIMEOUT)
-                .handleAsync((answer, silence) -> Optional.ofNullable((ActorIdentity) answer), Runnable::run));
+                .handleAsync((answer, silence) -> Optional.ofNullable((ActorIdentity) answer), Runnable::run))
+                .flatMap(ActorIdentity::getActorRef);
     }
 
     /** The second time limit is for the look-up of the name. */
