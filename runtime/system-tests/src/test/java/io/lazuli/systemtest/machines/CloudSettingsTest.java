@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.fleet.SettingsApi;
+import io.lazuli.api.monitor.DiagnosisApi;
 import io.lazuli.api.server.ServerApi;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.fleet.settings.SharedSettings;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.NodeId;
@@ -69,9 +72,10 @@ class CloudSettingsTest {
     @Test
     void aSettingReachesEveryNodeAndOneThatStopsAStartCanBeUndone() throws IOException {
         try (TestCloud cloud = TestCloud.startWith(() -> List.of(fussy), 3, ONE_GROUP)) {
+            awaitAnswers(cloud);
             cloud.stop("node-3");
             JsonNode told = cloud.command("cloud", "set", "cloud.domain=a.test", "lazuli.store.max-groups=2", "--json").json();
-            assertEquals("[\"node-1\",\"node-2\"]", told.path("restart").toString());
+            assertEquals("[\"node-1\",\"node-2\"]", told.path("restart").toString(), told::toString);
             assertEquals("[\"node-3\"]", told.path("behind").toString());
             assertEquals("lazuli.store.max-groups", told.at("/overridden/node-1/0").asText());
             cloud.start("node-3");
@@ -90,6 +94,15 @@ class CloudSettingsTest {
 
             Path file = Files.writeString(cloud.data().resolve("node-2/settings.json"), "\0");
             Await.until("the file is mended", () -> SettingsFile.readIfSound(file).isPresent());
+        }
+    }
+
+    /** A node learns by gossip where to ask another, which may end after the cloud is whole. */
+    private static void awaitAnswers(TestCloud cloud) {
+        for (String asked : cloud.nodeIds()) {
+            DiagnosisApi.Question question = new DiagnosisApi.Question(asked, SettingsApi.TOPIC, "", 0L);
+            cloud.nodeIds().forEach(asking -> Await.until(asking + " can ask " + asked,
+                    () -> Lookup.find(cloud.admin(asking), DiagnosisApi.ASK, question).isPresent()));
         }
     }
 
@@ -170,5 +183,6 @@ class CloudSettingsTest {
     private static void restart(TestCloud cloud, String node) {
         cloud.stop(node);
         cloud.awaitWhole();
+        awaitAnswers(cloud);
     }
 }
