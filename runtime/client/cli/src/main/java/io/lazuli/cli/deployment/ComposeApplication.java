@@ -2,7 +2,6 @@ package io.lazuli.cli.deployment;
 
 import io.lazuli.api.Name;
 import io.lazuli.api.fabric.Deployment;
-import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.image.ArchiveImage;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -185,7 +183,7 @@ final class ComposeApplication implements ImageApplication {
     }
 
     @Override
-    public void addTo(Overrides given, Optional<Deployment> live, Supplier<AdminClient> admin) {
+    public void addTo(Overrides given, Optional<Deployment> live) {
         target.ifPresent(known -> known.secrets().addTo(given, compose));
         target.filter(any -> !given.reset()).map(ComposeTarget::liveSettings).orElse(ComposeSettings.NONE)
                 .addTo(given, compose.settings());

@@ -3,7 +3,6 @@ package io.lazuli.cli.deployment;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import io.lazuli.api.fabric.Deployment;
-import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.image.ArchiveImage;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.packing.ImageProcfile;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /** A folder whose Dockerfile the cloud builds. The image runs the roles that the folder declares, or else one role. */
 final class DockerfileApplication implements ImageApplication {
@@ -146,7 +144,7 @@ final class DockerfileApplication implements ImageApplication {
     }
 
     @Override
-    public void addTo(Overrides given, Optional<Deployment> live, Supplier<AdminClient> admin) {
-        single.addTo(given, live, admin);
+    public void addTo(Overrides given, Optional<Deployment> live) {
+        single.addTo(given, live);
     }
 }

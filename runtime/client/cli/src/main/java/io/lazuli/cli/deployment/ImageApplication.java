@@ -1,7 +1,6 @@
 package io.lazuli.cli.deployment;
 
 import io.lazuli.api.fabric.Deployment;
-import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.image.ArchiveImage;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
@@ -15,7 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /** An application with images, as a command names it. {@link ImageDeployment} makes its package. */
 sealed interface ImageApplication permits SingleImage, ComposeApplication, ImageFolder, DockerfileApplication {
@@ -88,7 +86,7 @@ sealed interface ImageApplication permits SingleImage, ComposeApplication, Image
     PackageDraft files() throws IOException, PackingException;
 
     /** Adds what goes beside the package. */
-    default void addTo(Overrides given, Optional<Deployment> live, Supplier<AdminClient> admin) {}
+    default void addTo(Overrides given, Optional<Deployment> live) {}
 
     /** Stores the secrets that {@link #addTo} has named and the project lacks. */
     default void storeSecrets(Console told) {}

@@ -163,7 +163,7 @@ final class ImageDeployment implements DeploySource.Packable, Closeable {
     }
 
     private void addBeside(Overrides given) {
-        application.addTo(given, live, admin);
+        application.addTo(given, live);
         lock.images().values().stream().flatMap(image -> image.volumes().stream())
                 .forEach(path -> given.keys().replaceAll(key -> VolumeFlags.forImageVolume(key, path)));
     }

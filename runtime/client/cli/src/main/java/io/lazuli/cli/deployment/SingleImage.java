@@ -2,7 +2,6 @@ package io.lazuli.cli.deployment;
 
 import com.typesafe.config.ConfigUtil;
 import io.lazuli.api.fabric.Deployment;
-import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.image.ArchiveImage;
 import io.lazuli.cli.image.RegistryImage;
 import io.lazuli.cli.terminal.CliException;
@@ -19,7 +18,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -131,7 +129,7 @@ record SingleImage(String label, String reference, Optional<ArchiveImage> opened
     }
 
     @Override
-    public void addTo(Overrides given, Optional<Deployment> live, Supplier<AdminClient> admin) {
+    public void addTo(Overrides given, Optional<Deployment> live) {
         Map<String, String> keys = new TreeMap<>();
         keys.put("entrypoint", flags.entrypoint == null ? null : words(List.of(flags.entrypoint)));
         keys.put("command", command.isEmpty() ? null : words(command));
