@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 38);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 39);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -153,6 +153,9 @@ public final class FormatLevel {
 
     /** From here on images may end for good, serve several HTTP ports, mount a tmpfs, and have secrets inside texts. */
     public static final int COMPOSE = 38;
+
+    /** From here on deployments may have added jobs, a password and a named Dockerfile, and builds may use official images. */
+    public static final int RECIPES = 39;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 
