@@ -2,7 +2,6 @@ package io.lazuli.packing;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -28,8 +27,6 @@ public final class RoleFinder {
     /** At the top of a folder these tell that it is a program or the source of one. */
     private static final Pattern OF_PROGRAM = Pattern.compile("pom\\.xml|build\\.gradle(\\.kts)?|requirements\\.txt|Pipfile"
             + "|pyproject\\.toml|composer\\.json|Gemfile|go\\.mod|Cargo\\.toml|META-INF|.*\\.(py|php|rb|go|java|csproj)");
-    private static final Map<String, String> WITHOUT_RECIPE =
-            Map.of("go.mod", "Go", "Gemfile", "Ruby", "composer.json", "PHP", "index.php", "PHP", "Cargo.toml", "Rust");
 
     private RoleFinder() {}
 
@@ -95,15 +92,11 @@ public final class RoleFinder {
             throw PackingException.lacksBuild("found no roles: the folder is empty, or all its files are ignored");
         }
         if (tree.file(INDEX).isEmpty()) {
-            Optional<String> language = advice(tree).isPresent() ? Optional.empty() : languageWithoutRecipe(tree);
-            if (language.isPresent()) {
-                throw PackingException.lacksBuild("found no roles, and there is no recipe for " + language.get()
-                        + "; add a Dockerfile, or add a Procfile with a line 'web: COMMAND' and give --build-command");
-            }
             throw PackingException.lacksBuild("found no roles: there is no service.conf (at the top or in META-INF/lazuli), "
                     + "no Procfile, "
                     + "no package.json with a start script, no executable jar or WAR in target/ or build/libs/, and no " + INDEX
-                    + advice(tree).or(() -> scriptAdvice(tree)).map(advice -> "; " + advice).orElse(""));
+                    + advice(tree).or(() -> recipeAdvice(tree)).or(() -> scriptAdvice(tree))
+                            .map(advice -> "; " + advice).orElse(""));
         }
         Optional<String> sign = NodeProject.of(tree).filter(NodeProject::hasSources).map(any -> NodeProject.FILE)
                 .or(() -> tree.list("").stream().filter(OF_PROGRAM.asMatchPredicate()).findFirst());
@@ -116,10 +109,9 @@ public final class RoleFinder {
         return new FoundRoles(INDEX, "roles.web { kind = web, site = \".\" }\n", INDEX + ": the web role is a static site");
     }
 
-    /** Returns the language and the file that shows it, such as {@code Go (go.mod)}. */
-    public static Optional<String> languageWithoutRecipe(Tree tree) {
-        return tree.list("").stream().filter(WITHOUT_RECIPE::containsKey).findFirst()
-                .map(file -> WITHOUT_RECIPE.get(file) + " (" + file + ")");
+    private static Optional<String> recipeAdvice(Tree tree) {
+        return tree.list("").stream().filter(OF_PROGRAM.asMatchPredicate()).filter(name -> !name.matches(".*\\.py|META-INF"))
+                .findFirst().map(file -> "'lazuli deploy --build' builds a folder with " + file);
     }
 
     private static Optional<String> scriptAdvice(Tree tree) {
@@ -151,8 +143,7 @@ public final class RoleFinder {
             return Optional.of(built.getFirst() + " has no Main-Class; build one executable jar with all dependencies");
         }
         if (tree.list("").stream().anyMatch(name -> name.equals("pom.xml") || name.startsWith("build.gradle"))) {
-            return Optional.of("build the project first, or let the cloud do that with 'lazuli deploy "
-                    + (tree.isFile("pom.xml") ? "--build'" : "--build-command COMMAND', since there is no recipe for Gradle"));
+            return Optional.of("build the project first, or let the cloud do that with 'lazuli deploy --build'");
         }
         return tree.list("").stream().filter(name -> name.matches("(?i)(service\\.conf|procfile|index\\.html?)(\\.txt)?"))
                 .filter(name -> !name.equals(INDEX)).findFirst().map(name -> "'" + name + "' must have exactly such a name")

@@ -144,7 +144,7 @@ class RecipesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '#', quoteCharacter = '`', commentCharacter = '%', textBlock = """
-            Gemfile=;package.json={};Procfile=web: puma                # there is no recipe for Ruby
+            Gemfile=;package.json={};lib.rb=                           # add a Procfile
             requirements.txt=;tool.py=                                 # add a Procfile
             pyproject.toml=[project                                    # pyproject.toml is no valid TOML in line 1
             package.json={'engines': {'node': 'newest'}}               # package.json asks for Node.js 'newest'

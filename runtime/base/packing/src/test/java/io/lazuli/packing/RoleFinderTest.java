@@ -67,9 +67,9 @@ class RoleFinderTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             README=                                                      | no Procfile, no package.json with a start script
-            go.mod=;main.go=                                             | there is no recipe for Go (go.mod); add a Dockerfile
-            index.php=                                                   | there is no recipe for PHP (index.php)
-            build.gradle=                                                | there is no recipe for Gradle
+            go.mod=;main.go=                                             | --build' builds a folder with go.mod
+            index.php=                                                   | --build' builds a folder with index.php
+            build.gradle=                                                | let the cloud do that
             app.py=                                                      | add a Procfile with the line 'web: python3 app.py'
             public/index.html=;README=                                   | if public/ is the site
             Procfile.txt=web: a                                          | 'Procfile.txt' must have

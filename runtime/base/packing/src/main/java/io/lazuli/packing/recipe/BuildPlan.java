@@ -8,15 +8,23 @@ import java.util.List;
  *
  * @param recipe its name for people
  * @param needs all must be met, and the first decides the toolchain's image. A language may have several, and a plan none
+ * @param preferred further versions that the source asks for, in languages of the needs. A toolchain that has them goes first.
+ *     Any other builds with a warning
  * @param script for {@code sh -c} in the source. It needs a {@code HOME} and a {@code TMPDIR} of its own outside the source,
  *     and {@link #CACHE_VARIABLE}
+ * @param warnings sentences about what the build passes over. The script prints them too
+ * @param secrets the deploy makes these once, and gives them to the roles
  */
-public record BuildPlan(String recipe, List<ToolchainNeed> needs, String script, BuildOutput output) {
+public record BuildPlan(String recipe, List<ToolchainNeed> needs, List<ToolchainNeed> preferred, String script,
+        BuildOutput output, List<String> warnings, List<GeneratedSecret> secrets) {
 
     /** Names a directory that lasts between the builds of one deployment. */
     public static final String CACHE_VARIABLE = "LAZULI_CACHE_DIR";
 
     public BuildPlan {
         needs = List.copyOf(needs);
+        preferred = List.copyOf(preferred);
+        warnings = List.copyOf(warnings);
+        secrets = List.copyOf(secrets);
     }
 }

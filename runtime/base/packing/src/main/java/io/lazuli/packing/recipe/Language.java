@@ -1,43 +1,47 @@
 package io.lazuli.packing.recipe;
 
+import com.typesafe.config.Config;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** A language for which a node or an image can have a toolchain. The last four have no recipe, and need a build command. */
-public enum Language {
-    NODE("Node.js", "node --version"),
-    PYTHON("Python", "python3 --version"),
-    JAVA("Java", "javac -version"),
-    /** An SDK also builds for the older runtimes beside it. */
-    DOTNET(".NET", "dotnet --list-sdks | grep '^[0-9]' && dotnet --list-runtimes"),
-    RUBY("Ruby", "ruby --version"),
-    GO("Go", "go version"),
-    PHP("PHP", "php --version"),
-    RUST("Rust", "rustc --version");
+/** A language for which a node or an image can have a toolchain. The resource {@code recipes.conf} has one entry for each. */
+public final class Language {
 
-    private static final Pattern VERSION_LINE = Pattern.compile("(?m)^(?:v|Python |javac (?:1\\.)?|Microsoft\\.NETCore\\.App "
-            + "|ruby |go version go|PHP |rustc )?([0-9]{1,6}(?:\\.[0-9]{1,6}){0,2})");
+    private static final List<Language> ALL =
+            ScriptText.config("recipes").getConfigList("languages").stream().map(Language::new).toList();
+
+    public static final Language NODE = named("node").orElseThrow();
+    public static final Language PYTHON = named("python").orElseThrow();
+    public static final Language JAVA = named("java").orElseThrow();
+    public static final Language DOTNET = named("dotnet").orElseThrow();
+
     private static final int MAX_VERSIONS = 32;
 
+    private final String word;
     private final String title;
     private final String probe;
+    private final Pattern versionLine;
 
-    Language(String title, String probe) {
-        this.title = title;
-        this.probe = probe;
+    private Language(Config entry) {
+        this.word = entry.getString("word");
+        this.title = entry.getString("title");
+        this.probe = entry.getString("probe");
+        this.versionLine = Pattern.compile("(?m)^" + entry.getString("before-version") + "([0-9]{1,6}(?:\\.[0-9]{1,6}){0,2})");
+    }
+
+    public static List<Language> all() {
+        return ALL;
     }
 
     /** Takes its word or its title, in any letter case. */
     public static Optional<Language> named(String name) {
-        return Stream.of(values()).filter(one -> one.word().equalsIgnoreCase(name) || one.title.equalsIgnoreCase(name)).findAny();
+        return ALL.stream().filter(one -> one.word.equalsIgnoreCase(name) || one.title.equalsIgnoreCase(name)).findAny();
     }
 
     /** Its name in commands and stored documents. */
     public String word() {
-        return name().toLowerCase(Locale.ROOT);
+        return word;
     }
 
     public String title() {
@@ -51,6 +55,11 @@ public enum Language {
 
     /** Reads what {@link #probe} has printed. */
     public List<String> versionsIn(String output) {
-        return VERSION_LINE.matcher(output).results().map(line -> line.group(1)).distinct().limit(MAX_VERSIONS).toList();
+        return versionLine.matcher(output).results().map(line -> line.group(1)).distinct().limit(MAX_VERSIONS).toList();
+    }
+
+    @Override
+    public String toString() {
+        return word;
     }
 }

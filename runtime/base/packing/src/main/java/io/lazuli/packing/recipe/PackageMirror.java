@@ -3,41 +3,62 @@ package io.lazuli.packing.recipe;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** A kind of registry for which the cloud's owner can name a mirror. */
-public enum PackageMirror {
-    NPM, PYPI, MAVEN, NUGET, GO;
+/**
+ * A kind of registry for which the cloud's owner can name a mirror.
+ *
+ * @param word its name in commands and stored documents
+ */
+public record PackageMirror(String word) {
 
-    /** Its name in commands and stored documents. */
-    public String word() {
-        return name().toLowerCase(Locale.ROOT);
+    public static final PackageMirror NPM = new PackageMirror("npm");
+    public static final PackageMirror PYPI = new PackageMirror("pypi");
+    public static final PackageMirror MAVEN = new PackageMirror("maven");
+    public static final PackageMirror NUGET = new PackageMirror("nuget");
+    public static final PackageMirror GO = new PackageMirror("go");
+
+    /** These constants, and the kinds that recipes name. */
+    public static List<PackageMirror> all() {
+        return Stream.concat(Stream.of(NPM, PYPI, MAVEN, NUGET, GO),
+                RecipeDefinition.ALL.stream().flatMap(RecipeDefinition::mirror).map(PackageMirror::new)).toList();
     }
 
     /**
-     * What leads the tools to the mirror. Those that begin with {@code LAZULI_} have the text of a file, which the script of a
-     * {@link BuildPlan} puts into the home directory.
+     * What leads the tools to the mirror. The script of a {@link BuildPlan} turns those that begin with {@code LAZULI_} into
+     * the settings of its tools.
      *
      * @param url may have a user and a password
      */
     public Map<String, String> variables(URI url) {
         Optional<String> login = Optional.ofNullable(url.getUserInfo());
         String address = login.isEmpty() ? url.toString() : url.toString().replace("//" + url.getRawUserInfo() + "@", "//");
-        return switch (this) {
-            case NPM -> npm(address.replaceFirst("/*$", "/"), url, login);
-            case PYPI -> url.getScheme().equals("http")
+        return switch (word) {
+            case "npm" -> npm(address.replaceFirst("/*$", "/"), url, login);
+            case "pypi" -> url.getScheme().equals("http")
                     ? Map.of("PIP_INDEX_URL", url.toString(), "PIP_TRUSTED_HOST", url.getHost())
                     : Map.of("PIP_INDEX_URL", url.toString());
-            case MAVEN -> maven(address, login);
-            case NUGET -> Map.of("LAZULI_NUGET_CONFIG",
+            case "maven" -> maven(address, login);
+            case "nuget" -> Map.of("LAZULI_NUGET_CONFIG",
                     "<configuration><packageSources><clear/><add key=\"lazuli\" allowInsecureConnections=\"true\" value=\""
                             + xml(address) + "\"/></packageSources>" + login.map(PackageMirror::nugetLogin).orElse("")
                             + "</configuration>");
-            case GO -> Map.of("GOPROXY", url.toString());
+            case "go" -> Map.of("GOPROXY", url.toString());
+            default -> forScript(address, login);
         };
+    }
+
+    /** A recipe's script reads {@code LAZULI_MIRROR_KIND} with a final slash, and its {@code _USER} and {@code _PASSWORD}. */
+    private Map<String, String> forScript(String address, Optional<String> login) {
+        String name = "LAZULI_MIRROR_" + word.toUpperCase(Locale.ROOT);
+        Map<String, String> variables = new TreeMap<>(Map.of(name, address.replaceFirst("/*$", "/")));
+        login.ifPresent(text -> variables.putAll(Map.of(name + "_USER", user(text), name + "_PASSWORD", password(text))));
+        return variables;
     }
 
     private static Map<String, String> npm(String address, URI url, Optional<String> login) {

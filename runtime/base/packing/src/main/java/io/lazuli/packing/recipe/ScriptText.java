@@ -1,5 +1,8 @@
 package io.lazuli.packing.recipe;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
 import io.lazuli.kernel.config.ShellQuoting;
 import io.lazuli.packing.PackingException;
 import java.io.IOException;
@@ -33,6 +36,12 @@ final class ScriptText {
                     + (MAX_BYTES >> 10) + " KiB");
         }
         return text;
+    }
+
+    /** The resource {@code NAME.conf} beside the scripts. */
+    static Config config(String name) {
+        ConfigParseOptions options = ConfigParseOptions.defaults().setAllowMissing(false);
+        return ConfigFactory.parseResources(ScriptText.class, name + ".conf", options).resolve();
     }
 
     static String resource(String name) throws IOException {

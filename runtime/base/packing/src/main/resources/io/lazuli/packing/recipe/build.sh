@@ -10,6 +10,8 @@ fail() {
   exit 1
 }
 
+warn() { printf 'lazuli: warning: %s\n' "$*"; }
+
 step() {
   printf '$ %s\n' "$*"
   "$@"
@@ -27,10 +29,21 @@ profile_listen_address() {
   profile 'case $HOST in *:*) LAZULI_LISTEN="[$HOST]:$PORT" ;; *) LAZULI_LISTEN="$HOST:$PORT" ;; esac' 'export LAZULI_LISTEN'
 }
 
+# Quotes one word for a line of the Procfile.
+quote() {
+  case $1 in
+    *[!A-Za-z0-9_./-]*) printf "'%s'" "$(printf '%s' "$1" | sed "s/'/'\\\\''/g")" ;;
+    *) printf '%s' "$1" ;;
+  esac
+}
+
+# default_process LINE...
 default_process() {
   if ! $has_roles && [ ! -s Procfile ]; then
-    printf '%s\n' "$1" >Procfile
+    printf '%s\n' "$@" >Procfile
     printf 'There is no Procfile, so it gets one: %s\n' "$1"
+    shift
+    [ $# -eq 0 ] || printf 'It also has: %s\n' "$@"
   fi
 }
 
@@ -49,12 +62,21 @@ export GRADLE_USER_HOME="$cache/gradle" GOMODCACHE="$cache/go" CARGO_HOME="$cach
 export DO_NOT_TRACK=1 NEXT_TELEMETRY_DISABLED=1 DOTNET_CLI_TELEMETRY_OPTOUT=1 NG_CLI_ANALYTICS=false
 export ASTRO_TELEMETRY_DISABLED=1 NUXT_TELEMETRY_DISABLED=1 GATSBY_TELEMETRY_DISABLED=1
 
-for recipe in $recipes; do "${recipe}_prepare"; done
+# Runs the function NAME_$1 of each recipe that has one.
+phase() {
+  for recipe in $recipes; do
+    if has "${recipe}_$1"; then "${recipe}_$1"; fi
+  done
+}
+
+[ -z "$warnings" ] || printf '%s\n' "$warnings" | while IFS= read -r line; do warn "$line"; done
+phase prepare
 if [ -n "$build_command" ]; then
   printf '$ %s\n' "$build_command"
   "$(command -v bash || echo sh)" -ec "$build_command"
 else
-  for recipe in $recipes; do "${recipe}_build"; done
+  phase dependencies
+  phase build
 fi
-for recipe in $recipes; do "${recipe}_finish"; done
+phase finish
 [ -z "$web_line" ] || default_process "web: $web_line"

@@ -22,7 +22,7 @@ dotnet_default_process() {
   set -- "$dotnet_folder/bin/publish/$dotnet_name.runtimeconfig.json"
   [ -f "$1" ] || set -- "$dotnet_folder"/bin/publish/*.runtimeconfig.json
   if [ $# -ne 1 ] || [ ! -f "$1" ]; then fail "found no single program in $dotnet_folder/bin/publish; add a Procfile"; fi
-  dotnet_line="cd $(dotnet_quote "${1%/*}") && dotnet $(dotnet_quote "$(basename "$1" .runtimeconfig.json).dll")"
+  dotnet_line="cd $(quote "${1%/*}") && dotnet $(quote "$(basename "$1" .runtimeconfig.json).dll")"
   if grep -q Microsoft.AspNetCore.App "$1"; then
     # The option also goes before the key Urls of appsettings.json.
     default_process "web: $dotnet_line --urls \"\$ASPNETCORE_URLS\""
@@ -30,8 +30,6 @@ dotnet_default_process() {
     default_process "worker: $dotnet_line"
   fi
 }
-
-dotnet_quote() { printf "'%s'" "$(printf '%s' "$1" | sed "s/'/'\\\\''/g")"; }
 
 dotnet_finish() {
   profile_listen_address

@@ -32,5 +32,3 @@ maven_build() {
     step mvn "$@"
   fi
 }
-
-maven_finish() { :; }

@@ -100,16 +100,12 @@ final class SourceFinder implements AutoCloseable {
         // A hint is not worth the failure of a deploy.
         boolean couldBeBuilt = need == BuildNeed.OPTIONAL && !cloud.hasFoundDeployment()
                 && new BuildSupport(request.command(), true).isSupported();
-        Optional<String> language = need != BuildNeed.NONE || flags.declinesBuild() || cloud.hasFoundDeployment()
-                ? Optional.empty() : RoleFinder.languageWithoutRecipe(folder.outline());
         folder.close();
         refuseImageFlags();
         DeploySource source = asItIs(flags.rules(remembered));
         if (couldBeBuilt) {
             console.note("It is deployed as it is. With --build the cloud would build it from its source.");
         }
-        language.ifPresent(name -> console.note("There is no recipe for " + name
-                + ", so it is deployed as it is. To build it, add a Dockerfile or give --build-command."));
         return source;
     }
 

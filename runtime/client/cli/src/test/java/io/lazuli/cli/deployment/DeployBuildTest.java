@@ -70,12 +70,12 @@ class DeployBuildTest {
     }
 
     @Test
-    void aProcfileBesideALanguageWithoutARecipeIsToldThatNothingIsBuilt() throws IOException {
+    void aProcfileBesideASourceOfGoIsToldThatNothingIsBuilt() throws IOException {
         write("Procfile", "web: bin/app");
         write("go.mod", "");
 
-        assertHas("There is no recipe for Go (go.mod), so it is deployed as it is", deploy("--dry-run"));
-        assertFalse(deploy("--dry-run --no-build").err().contains("recipe"));
+        assertHas("It is deployed as it is. With --build the cloud would build it", deploy("--dry-run"));
+        assertFalse(deploy("--dry-run --no-build").err().contains("--build"));
     }
 
     @Test

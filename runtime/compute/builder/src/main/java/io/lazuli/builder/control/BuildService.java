@@ -44,7 +44,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Builds: their routes, their upkeep, and the runner of a compute node. It starts after the roles. */
@@ -98,7 +97,7 @@ public final class BuildService implements Service {
         }
 
         private CompletionStage<List<ToolchainApi.OnNode>> nodeVersions() {
-            List<String> languages = Stream.of(Language.values()).map(Language::word).toList();
+            List<String> languages = Language.all().stream().map(Language::word).toList();
             return runners.offers(new BuildNeeds(Tenancy.DEFAULT, BuildNeeds.Method.NODE_TOOLCHAIN, languages))
                     .thenApply(offers -> offers.stream().flatMap(offer -> languages.stream().map(language ->
                             new ToolchainApi.OnNode(offer.node(), language, offer.versions().getOrDefault(language, List.of()))))

@@ -42,9 +42,9 @@ record MirrorList(List<Entry> mirrors) {
     }
 
     static String checkedKind(String word) {
-        if (Stream.of(PackageMirror.values()).map(PackageMirror::word).noneMatch(word::equals)) {
+        if (PackageMirror.all().stream().map(PackageMirror::word).noneMatch(word::equals)) {
             throw ApiException.invalid("the kind of a mirror must be one of "
-                    + Stream.of(PackageMirror.values()).map(PackageMirror::word).collect(Collectors.joining(", ")));
+                    + PackageMirror.all().stream().map(PackageMirror::word).collect(Collectors.joining(", ")));
         }
         return word;
     }

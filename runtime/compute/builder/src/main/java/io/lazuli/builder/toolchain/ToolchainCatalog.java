@@ -5,7 +5,7 @@ import io.lazuli.packing.recipe.PackageMirror;
 import io.lazuli.service.documents.Documents;
 import io.lazuli.service.keys.Keyring;
 import java.net.URI;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,8 +22,8 @@ public record ToolchainCatalog(Documents documents, Keyring keyring) {
     /** The URLs have their passwords, so they must not be logged, stored or sent. */
     public CompletionStage<Map<PackageMirror, URI>> mirrors() {
         return storedMirrors().thenCompose(list -> {
-            CompletionStage<Map<PackageMirror, URI>> all = CompletableFuture.completedStage(new EnumMap<>(PackageMirror.class));
-            for (PackageMirror kind : PackageMirror.values()) {
+            CompletionStage<Map<PackageMirror, URI>> all = CompletableFuture.completedStage(new HashMap<>());
+            for (PackageMirror kind : PackageMirror.all()) {
                 Optional<MirrorList.Entry> entry = list.find(kind.word());
                 if (entry.isPresent()) {
                     all = all.thenCombine(open(entry.get()), (urls, url) -> {

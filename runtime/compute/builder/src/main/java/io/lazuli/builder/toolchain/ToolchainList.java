@@ -80,7 +80,7 @@ public record ToolchainList(List<InImage> images) {
     }
 
     ToolchainList without(String language, String version) {
-        List<String> languages = Stream.of(Language.values()).map(Language::word).toList();
+        List<String> languages = Language.all().stream().map(Language::word).toList();
         if (!languages.contains(language)) {
             throw ApiException.invalid("the language must be one of " + String.join(", ", languages));
         }

@@ -1,0 +1,1 @@
+# shellcheck shell=sh disable=SC2016,SC2154
