@@ -1,13 +1,15 @@
 """mirror.py COMMAND...: serves package mirrors with a password until its input ends.
 
 They are at 127.0.0.1:4873 in the network that COMMAND enters. npm and Maven come from their public registries. The wheels are made of
-this machine's libraries, and NuGet has no packages.
+this machine's libraries, and NuGet has no packages. Other kinds are the files in ../repositories. Those of the kind 'open' need
+no password, because Go sends none over HTTP.
 """
 import base64
 import functools
 import http.server
 import importlib.metadata
 import io
+import pathlib
 import re
 import socket
 import subprocess
@@ -43,6 +45,8 @@ def wheel(name):
 
 
 def fetch(kind, path, accept):
+    if kind not in ("pypi", *UPSTREAM):
+        return "application/octet-stream", (pathlib.Path(__file__).parent.parent / "repositories" / kind / path).read_bytes()
     if kind == "pypi":
         name, file = path.split("/")
         link = stem(importlib.metadata.distribution(name)) + "-py3-none-any.whl"
@@ -59,11 +63,11 @@ class Mirror(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         status, form, body = 401, "text/plain", b""
         try:
-            if self.headers["Authorization"] == LOGIN:
+            if self.headers["Authorization"] == LOGIN or self.path.startswith("/open/"):
                 status, (form, body) = 200, fetch(*self.path[1:].split("/", 1), self.headers.get("Accept", "*/*"))
         except urllib.error.HTTPError as refusal:
             status = refusal.code
-        except (KeyError, importlib.metadata.PackageNotFoundError):
+        except (FileNotFoundError, importlib.metadata.PackageNotFoundError):
             status = 404
         self.send_response(status)
         self.send_header("WWW-Authenticate", 'Basic realm="mirror"')

@@ -118,7 +118,8 @@ final class Selection {
             stored.item().properties().path(Item.SECRETS).forEach(secret -> {
                 ItemName name = new ItemName(ItemKind.SECRET, project + "/" + secret.asText());
                 found.add(name);
-                if (secret.asText().startsWith(SecretApi.prefixOfTemplate(stored.item().name()))) {
+                if (secret.asText().startsWith(SecretApi.prefixOfTemplate(stored.item().name()))
+                        || secret.asText().startsWith(SecretApi.prefixOfRecipe(stored.item().name()))) {
                     templateSecrets.add(name);
                 }
             });

@@ -48,6 +48,11 @@ public final class SecretApi {
         return deployment + ".template.";
     }
 
+    /** The same for the keys that a recipe makes for a framework. */
+    public static String prefixOfRecipe(String deployment) {
+        return deployment + ".recipe.";
+    }
+
     /**
      * Returns the name. The error does not repeat it, because it may be a value that was given by mistake.
      *

@@ -49,14 +49,15 @@ public record PackageMirror(String word) {
                             + xml(address) + "\"/></packageSources>" + login.map(PackageMirror::nugetLogin).orElse("")
                             + "</configuration>");
             case "go" -> Map.of("GOPROXY", url.toString());
-            default -> forScript(address, login);
+            default -> forScript(address, url, login);
         };
     }
 
-    /** A recipe's script reads {@code LAZULI_MIRROR_KIND} with a final slash, and its {@code _USER} and {@code _PASSWORD}. */
-    private Map<String, String> forScript(String address, Optional<String> login) {
+    /** A recipe's script reads these. Both URLs end with a slash. */
+    private Map<String, String> forScript(String address, URI url, Optional<String> login) {
         String name = "LAZULI_MIRROR_" + word.toUpperCase(Locale.ROOT);
-        Map<String, String> variables = new TreeMap<>(Map.of(name, address.replaceFirst("/*$", "/")));
+        Map<String, String> variables = new TreeMap<>(Map.of(name, address.replaceFirst("/*$", "/"),
+                name + "_WITH_LOGIN", url.toString().replaceFirst("/*$", "/")));
         login.ifPresent(text -> variables.putAll(Map.of(name + "_USER", user(text), name + "_PASSWORD", password(text))));
         return variables;
     }

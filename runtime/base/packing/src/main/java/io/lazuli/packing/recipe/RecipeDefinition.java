@@ -5,8 +5,10 @@ import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import io.lazuli.packing.PackingException;
+import io.lazuli.packing.RoleFinder;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,13 +71,26 @@ record RecipeDefinition(String name, Config conf) {
             needs.add(ToolchainNeed.any(language));
         }
         for (Config rule : rules(conf, "warnings")) {
-            firstMatch(source, List.of(rule)).ifPresent(match -> warnings.add(match.file() + " " + rule.getString("text")));
+            firstMatch(source, List.of(rule)).ifPresent(found -> warnings.add(found.file() + " " + rule.getString("text")));
         }
-        Optional<Config> framework = hasCommand ? Optional.empty() : framework(source);
+        Optional<Match> match = hasCommand ? Optional.empty() : firstMatch(source, rules(conf, "frameworks"));
+        Optional<Config> framework = match.map(Match::rule);
         return new Recipe(name, framework.filter(found -> found.hasPath("title")).orElse(conf).getString("title"), needs,
-                Map.of(name + "_framework", framework.map(found -> found.getString("name")).orElse("")),
+                arguments(match),
                 framework.map(found -> found.getEnum(Recipe.Start.class, "result")).orElse(Recipe.Start.UNKNOWN), "",
                 preferred, warnings, framework.isPresent() ? secrets(source, framework.get()) : List.of());
+    }
+
+    private Map<String, String> arguments(Optional<Match> framework) throws IOException {
+        Map<String, String> arguments = new HashMap<>();
+        arguments.put(name + "_framework", framework.map(found -> found.rule().getString("name")).orElse(""));
+        arguments.put(name + "_file", framework.map(Match::file).orElse(""));
+        if (conf.hasPath("resources")) {
+            for (String variable : conf.getObject("resources").keySet()) {
+                arguments.put(variable, ScriptText.resource(conf.getConfig("resources").getString(variable)));
+            }
+        }
+        return arguments;
     }
 
     private Optional<Config> framework(SourceFiles source) throws IOException, PackingException {
@@ -85,7 +100,8 @@ record RecipeDefinition(String name, Config conf) {
     private static List<GeneratedSecret> secrets(SourceFiles source, Config framework) throws IOException, PackingException {
         List<GeneratedSecret> secrets = new ArrayList<>();
         for (Config secret : rules(framework, "secrets")) {
-            if (firstMatch(source, rules(secret, "unless")).isEmpty()) {
+            if (firstMatch(source, rules(secret, "unless")).isEmpty()
+                    && !source.text(RoleFinder.SERVICE_CONF).contains(secret.getString("variable"))) {
                 secrets.add(GeneratedSecret.of(secret));
             }
         }

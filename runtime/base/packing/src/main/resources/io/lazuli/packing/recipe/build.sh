@@ -47,6 +47,38 @@ default_process() {
   fi
 }
 
+# default_program FOLDER NAME...: the file $TMPDIR/programs names those in the folder. The web role is the only one, or else the
+# first with one of these names or a usual one.
+default_program() {
+  ! $has_roles || return 0
+  program_folder=$1
+  shift
+  [ "$(sort -u "$TMPDIR/programs" | wc -l)" -ne 1 ] || set -- "$(head -n 1 "$TMPDIR/programs")"
+  for program in "$@" web server api app; do
+    if [ -n "$program" ] && grep -Fqx -- "$program" "$TMPDIR/programs"; then
+      default_process "web: $(quote "$program_folder/$program")"
+      return
+    fi
+  done
+  fail "it has built several programs in $program_folder: $(paste -s -d ' ' "$TMPDIR/programs");" \
+    "add a Procfile with a line such as 'web: $program_folder/$(head -n 1 "$TMPDIR/programs")'"
+}
+
+# filter_file FILE COMMAND...
+filter_file() {
+  (shift && "$@") <"$1" >"$TMPDIR/filtered"
+  cat "$TMPDIR/filtered" >"$1"
+}
+
+# keep_in_cache FOLDER NAME: a build may be stopped at any time, so only a whole copy gets the name.
+keep_in_cache() {
+  rm -rf "${cache:?}/$2.new" "${cache:?}/$2.old"
+  cp -Rp "$1" "$cache/$2.new"
+  [ ! -e "$cache/$2" ] || mv "$cache/$2" "$cache/$2.old"
+  mv "$cache/$2.new" "$cache/$2"
+  rm -rf "${cache:?}/$2.old"
+}
+
 home_file() {
   mkdir -p "$(dirname "$HOME/$1")"
   [ -z "$2" ] || printf '%s\n' "$2" >"$HOME/$1"

@@ -10,14 +10,8 @@ maven_prepare() {
   maven_wrapper=.mvn/wrapper/maven-wrapper.properties
   if [ -n "$MVNW_REPOURL" ] && [ -f "$maven_wrapper" ]; then
     # The wrapper would prefer this address to the mirror, and send it the mirror's password.
-    maven_filter "$maven_wrapper" sed '/^wrapperUrl/d'
+    filter_file "$maven_wrapper" sed '/^wrapperUrl/d'
   fi
-}
-
-# maven_filter FILE COMMAND...
-maven_filter() {
-  (shift && "$@") <"$1" >"$TMPDIR/filtered"
-  cat "$TMPDIR/filtered" >"$1"
 }
 
 maven_build() {
@@ -25,7 +19,7 @@ maven_build() {
   if ! $has_roles && grep -q quarkus pom.xml; then set -- "$@" -Dquarkus.package.jar.type=uber-jar; fi
   if [ -f mvnw ] && [ -f "$maven_wrapper" ]; then
     # A checkout on Windows may have changed the line ends.
-    maven_filter mvnw tr -d '\r'
+    filter_file mvnw tr -d '\r'
     step sh ./mvnw "$@"
   else
     has mvn || fail "the toolchain has no Maven; add Maven's wrapper to the source, or ask the cloud's owner"

@@ -49,7 +49,7 @@ record ComposeSettings(String deployment, List<ConfigApi.Setting> live, Map<Stri
         return setting.source().equals("deployment") ? Overrides.ALL_ROLES : setting.role();
     }
 
-    private static String slot(ConfigApi.Setting setting) {
+    static String slot(ConfigApi.Setting setting) {
         return owner(setting) + ".settings." + setting.key();
     }
 }

@@ -12,6 +12,7 @@ import io.lazuli.packing.PackingException;
 import io.lazuli.packing.SourceFolder;
 import io.lazuli.packing.Tree;
 import io.lazuli.packing.compose.ComposeBuild;
+import io.lazuli.packing.recipe.BuildPlan;
 import io.lazuli.packing.recipe.Recipes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,9 +30,16 @@ import java.util.UUID;
  *
  * @param method what completes "builds it with ..." for people
  * @param dockerfiles none for a recipe or a command
+ * @param recipe empty for Dockerfiles
  */
 record PlannedBuild(SourceRequest request, DefaultName target, String method, SourceFolder.Selected source,
-        List<BuildApi.Dockerfile> dockerfiles, Optional<SourceFolder.Commit> commit, Optional<SetupConf> setup) {
+        List<BuildApi.Dockerfile> dockerfiles, Optional<SourceFolder.Commit> commit, Optional<SetupConf> setup,
+        Optional<BuildPlan> recipe) {
+
+    private PlannedBuild(SourceRequest request, DefaultName target, String method, SourceFolder.Selected source,
+            List<BuildApi.Dockerfile> dockerfiles, Optional<SourceFolder.Commit> commit, Optional<SetupConf> setup) {
+        this(request, target, method, source, dockerfiles, commit, setup, Optional.empty());
+    }
 
     /** A command goes before a Dockerfile, and that before a recipe. It refuses what no node could build. */
     static PlannedBuild ofFolder(SourceRequest request, DefaultName target, SourceFolder folder, Optional<String> command)
@@ -44,8 +52,8 @@ record PlannedBuild(SourceRequest request, DefaultName target, String method, So
                     DockerfileApplication.IMAGE, ".", context.dockerfile().orElseThrow(), "", Map.of())), folder.commit(), setup);
         }
         SourceFolder.Selected source = folder.select();
-        return new PlannedBuild(
-                request, target, Recipes.plan(source.tree(), command).recipe(), source, List.of(), folder.commit(), setup);
+        BuildPlan plan = Recipes.plan(source.tree(), command);
+        return new PlannedBuild(request, target, plan.recipe(), source, List.of(), folder.commit(), setup, Optional.of(plan));
     }
 
     /** Each context gets a folder of its own in the source, because each has its own patterns. */
@@ -85,6 +93,7 @@ record PlannedBuild(SourceRequest request, DefaultName target, String method, So
     /** Prints what the source has to note, and returns the first line of a {@link DeploySource#preview}. */
     String preview() {
         source.notes().forEach(request.console()::note);
+        recipe.ifPresent(plan -> plan.warnings().forEach(text -> request.console().note("lazuli: warning: " + text)));
         return "# The cloud would build " + summary() + ".\n";
     }
 
