@@ -68,7 +68,7 @@ class LanguagesCloneIT {
     @Test
     @Needs(Prerequisite.GO)
     void ofTwoProgramsInGoTheServerStartsAndTheOtherCanBeRun() throws IOException {
-        cloud.cloneAndDeploy("go", "", "Gorilla");
+        assertTrue(cloud.cloneAndDeploy("go", "", "Gorilla").contains("downloading"));
         String log = cloud.changeAndDeploy("go", "cmd/server/main.go", "Gorilla");
 
         assertFalse(log.contains("downloading"), log);

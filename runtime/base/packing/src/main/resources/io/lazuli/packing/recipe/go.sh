@@ -1,16 +1,16 @@
 # shellcheck shell=sh disable=SC2016,SC2154
 # The recipe for Go. It installs the programs into bin, where a Procfile for Heroku expects them.
 
-go_list_programs() { go list -e -buildvcs=false -f '{{if eq .Name "main"}}{{.ImportPath}}{{end}}' "$@" 2>/dev/null || :; }
+go_list_programs() { go list -e -buildvcs=false -f '{{if eq .Name "main"}}{{.ImportPath}}{{end}}' "$@"; }
 
 go_build() {
   if [ ! -f go.mod ] && [ ! -f go.work ]; then
     step go mod init app
     step go mod tidy
   fi
-  go_top=$(go_list_programs .)
+  go_top=$([ ! -f go.mod ] || go_list_programs .)
   # Other folders often have examples and the developers' tools.
-  go_programs=${PACKAGES:-$(echo "$go_top" && go_list_programs ./cmd/...)}
+  go_programs=${PACKAGES:-$(echo "$go_top" && [ ! -d cmd ] || go_list_programs ./cmd/...)}
   # shellcheck disable=SC2046,SC2086 # No import path has a space.
   {
     set -- $go_programs
