@@ -9,7 +9,7 @@ gradle_build() {
     chmod +x gradlew
     set -- ./gradlew
     if has gradle && ! ./gradlew --version >"$TMPDIR/version" 2>&1; then
-      head -n 3 "$TMPDIR/version"
+      grep -v '^[[:space:]]*at ' "$TMPDIR/version" || :
       warn "the wrapper cannot get or start its version of Gradle, so the toolchain's Gradle builds"
       set -- gradle
     fi
