@@ -85,10 +85,8 @@ record RecipeDefinition(String name, Config conf) {
         Map<String, String> arguments = new HashMap<>();
         arguments.put(name + "_framework", framework.map(found -> found.rule().getString("name")).orElse(""));
         arguments.put(name + "_file", framework.map(Match::file).orElse(""));
-        if (conf.hasPath("resources")) {
-            for (String variable : conf.getObject("resources").keySet()) {
-                arguments.put(variable, ScriptText.resource(conf.getConfig("resources").getString(variable)));
-            }
+        for (String key : conf.hasPath("texts") ? conf.getObject("texts").keySet() : List.<String>of()) {
+            arguments.put(name + "_" + key, ScriptText.resource(conf.getConfig("texts").getString(key)));
         }
         return arguments;
     }
