@@ -16,12 +16,28 @@ node_prepare() {
 node_install_manager() {
   has npm || fail "the toolchain has Node.js, but no npm"
   [ -n "$node_manager_package" ] || return 0
+  node_share_trust
   step npm install --global --prefer-offline --prefix "$tools/node" "$node_manager_package"
   export PNPM_HOME="$cache/pnpm-home" YARN_GLOBAL_FOLDER="$cache/yarn-global"
   # Plug'n'Play would lead into the cache, which instances do not have.
   export YARN_NODE_LINKER=node-modules YARN_ENABLE_TELEMETRY=0
   profile 'export PATH="$PWD/'"$tools"'/node/bin:$PATH" YARN_NODE_LINKER=node-modules YARN_ENABLE_TELEMETRY=0' \
     'export pnpm_config_verify_deps_before_run=false'
+}
+
+# The other managers do not read the global settings of npm, and neither does npm with a prefix. All read this variable.
+node_share_trust() {
+  { npm config list --json 2>/dev/null || :; } >"$TMPDIR/npm-of-source.json"
+  { npm config list --json --global 2>/dev/null || :; } >"$TMPDIR/npm-of-toolchain.json"
+  node -e 'const attempt = action => { try { return action() } catch { return "" } };
+    const read = file => attempt(() => fs.readFileSync(file, "utf8"));
+    const settings = process.argv.slice(1).map(file => attempt(() => JSON.parse(read(file))));
+    const texts = [process.env.NODE_EXTRA_CA_CERTS, process.env.SSL_CERT_FILE, ...settings.map(one => one.cafile)].map(read)
+      .concat(...settings.map(one => one.ca || []));
+    const certificates = texts.join("\n").match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g);
+    for (const one of new Set(certificates)) console.log(one)' "$TMPDIR"/npm-of-*.json >"$TMPDIR/npm-roots.pem"
+  rm "$TMPDIR"/npm-of-*.json
+  [ ! -s "$TMPDIR/npm-roots.pem" ] || export NODE_EXTRA_CA_CERTS="$TMPDIR/npm-roots.pem"
 }
 
 node_build() {
