@@ -49,14 +49,20 @@ final class NodeRecipe {
     private Recipe recipe() throws IOException, PackingException {
         String start = script("start");
         boolean serves = start.isEmpty() ? source.hasAny("server.js") : !SITE_SERVER.matcher(start).find();
-        String build = Stream.of("heroku-postbuild", "build").filter(name -> !script(name).isEmpty()).findFirst().orElse("");
+        String build = firstScript("heroku-postbuild", "build");
         String webLine = serves ? ""
                 : SERVERS.keySet().stream().filter(this::dependsOn).map(SERVERS::get).findFirst().orElse("");
         Recipe.Start kind = (serves && !exportsNextSite()) || !webLine.isEmpty() ? Recipe.Start.PROGRAM
                 : build.isEmpty() ? Recipe.Start.UNKNOWN : Recipe.Start.SITE;
         Manager manager = manager();
         return new Recipe("node", "Node.js with " + manager.program(), List.of(need()), Map.of("node_manager", manager.program(),
-                "node_manager_package", manager.npmPackage(), "node_script", build), kind, webLine);
+                "node_manager_package", manager.npmPackage(), "node_script", build, "node_prebuild",
+                firstScript("heroku-prebuild"), "node_cleanup", firstScript("heroku-cleanup")), kind, webLine);
+    }
+
+    /** The first of these names that a script has; empty if none has. */
+    private String firstScript(String... names) {
+        return Stream.of(names).filter(name -> !script(name).isEmpty()).findFirst().orElse("");
     }
 
     private String script(String name) {

@@ -41,6 +41,7 @@ node_share_trust() {
 }
 
 node_build() {
+  [ -z "$node_prebuild" ] || node_run_before_install "$node_prebuild"
   case $node_manager_package in
     pnpm@*) node_install pnpm-lock.yaml --frozen-lockfile pnpm install --reporter=append-only ;;
     yarn@*)
@@ -57,6 +58,12 @@ node_build() {
   export NODE_ENV="${NODE_ENV:-production}"
   [ -z "$node_script" ] || step "$node_manager" run "$node_script"
 }
+
+node_run_before_install() (
+  export NODE_ENV="${NODE_ENV:-production}" pnpm_config_verify_deps_before_run=false
+  # Since version 2, Yarn runs no script before it has installed.
+  case $node_manager_package in @yarnpkg/*) step npm run "$1" ;; *) step "$node_manager" run "$1" ;; esac
+)
 
 # node_install LOCK_FILE OPTION_FOR_IT COMMAND...
 node_install() (
@@ -90,4 +97,5 @@ node_finish() {
   node_shrink_pnpm
   rm -rf node_modules/.cache "$cache/next"
   [ ! -d .next/cache ] || mv .next/cache "$cache/next"
+  if [ -z "$build_command" ] && [ -n "$node_cleanup" ]; then step "$node_manager" run "$node_cleanup"; fi
 }

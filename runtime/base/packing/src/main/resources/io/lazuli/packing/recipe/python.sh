@@ -35,7 +35,19 @@ python_tool() {
   fi
 }
 
+# Heroku makes such a file executable, and lets bash run one that names no interpreter. Its variables are all in the environment.
+python_hook() (
+  [ -f "$1" ] || exit 0
+  export BUILD_DIR="$app" CACHE_DIR="$cache" ENV_DIR="$TMPDIR/no-variables"
+  mkdir -p "$ENV_DIR"
+  chmod +x "$1"
+  printf '$ %s\n' "$1"
+  "$(command -v bash || echo sh)" -c '"$0"' "$1" ||
+    fail "$1 has failed. A build has no database, and only the settings of --build-set and --build-secret."
+)
+
 python_build() {
+  python_hook bin/pre_compile
   case $python_list in
     requirements.txt) step pip install -r requirements.txt ;;
     pyproject.toml)
@@ -56,6 +68,7 @@ python_build() {
   if $python_installs_itself; then step pip install .; fi
   if $is_site && [ -f mkdocs.yml ]; then step mkdocs build; fi
   if [ -n "$python_manage" ] && [ -e "$VIRTUAL_ENV/bin/django-admin" ]; then python_collect_static_files; fi
+  python_hook bin/post_compile
 }
 
 # The lock file has addresses, which lead past a mirror. Its hashes keep a public library from replacing a private one.
