@@ -47,6 +47,24 @@ public final class RoleFinder {
                 : Optional.of(path).filter(NodeProject.FILE::equals);
     }
 
+    /** The path of the service.conf that counts, also if there is none. */
+    public static String serviceConfIn(Tree tree) {
+        return SERVICE_CONFS.stream().filter(tree::isFile).findFirst().orElse(SERVICE_CONF);
+    }
+
+    /** Whether the folder is an unpacked WAR or a static site, or has a built jar or WAR. */
+    public static boolean isFinished(Tree tree) throws IOException {
+        if (tree.isFolder("WEB-INF") || !builtFiles(tree).isEmpty() || !builtFilesOfModules(tree).isEmpty()) {
+            return true;
+        }
+        try {
+            site(tree);
+            return true;
+        } catch (PackingException noSite) {
+            return false;
+        }
+    }
+
     /** What goes before a built jar. */
     static Optional<FoundRoles> declared(Tree tree) throws IOException, PackingException {
         return declared(tree, ProcfileRules.PLAIN);

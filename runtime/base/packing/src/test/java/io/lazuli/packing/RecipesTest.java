@@ -37,6 +37,7 @@ class RecipesTest {
 
     private final Map<String, String> variables = new HashMap<>();
     private Path folder;
+    private String log;
 
     @ParameterizedTest
     @CsvSource(delimiter = '#', quoteCharacter = '`', commentCharacter = '%', textBlock = """
@@ -145,6 +146,8 @@ class RecipesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '#', quoteCharacter = '`', commentCharacter = '%', textBlock = """
             Gemfile=;package.json={};lib.rb=                           # add a Procfile
+            package.json={};index.html=;index.js=app.listen(1)         # add a Procfile
+            package.json={'scripts': {'start': 'vite'}};index.js=      # add a Procfile
             requirements.txt=;tool.py=                                 # add a Procfile
             pyproject.toml=[project                                    # pyproject.toml is no valid TOML in line 1
             package.json={'engines': {'node': 'newest'}}               # package.json asks for Node.js 'newest'
@@ -155,6 +158,142 @@ class RecipesTest {
     void whatCannotBeBuiltIsRefusedWithItsCause(String files, String cause) {
         String message = assertThrows(PackingException.class, () -> plan(Optional.empty(), split(files))).getMessage();
         assertTrue(message.contains(cause), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', commentCharacter = '%', textBlock = """
+            main.py=print(1)                                           # Python, and main.py as a worker
+            main.py=os.environ['PORT'];index.html=                     # Python, and main.py as the web role
+            main.py=;shop/web.py=s.serve_forever();uv.lock=            # Python with uv.lock, and main.py as the web role
+            main.py=@bot.listen();tests/a.py=s.serve_forever();Pipfile= # Python with Pipfile, and main.py as a worker
+            main.py=app = Flask()                                      # Python
+            main.py=;package.json={}                                   # Python, and main.py as a worker
+            server.js=                                                 # Node.js, and server.js as the web role
+            index.js=app.listen(3000)                                  # Node.js, and index.js as the web role
+            index.js=;main.py=;package.json={}                         # Node.js with npm, and index.js as a worker
+            index.js=serve(;index.html=;package.json={'dependencies':{'a':1}} # Node.js with npm, and index.js as the web role
+            """)
+    void aLoneScriptIsTheWebRoleIfItServesAndElseAWorker(String files, String recipe) throws Exception {
+        assertEquals(recipe, plan(Optional.empty(), split(files)).recipe());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', commentCharacter = '%', textBlock = """
+            index.html=;index.js=app.listen(1);server.js=                         # SOURCE      # files as they are
+            main.py=;target/a.jar=                                                # SOURCE      # files as they are
+            main.py=;Procfile=web: ./a                                            # SOURCE      # files as they are
+            index.js=app.listen(1);package.json={'scripts': {'build': 'b'}}       # SITE        # Node.js with npm
+            main.py=;Pipfile=;package.json={'scripts': {'build': 'b'}}            # SITE        # Node.js with npm
+            main.py=;requirements.txt=;mkdocs.yml=                                # SITE        # Python with requirements.txt
+            index.js=;package.json={};main.py=;requirements.txt=;go.mod=          # APPLICATION # Go
+            index.js=;package.json={};main.py=;Cargo.toml=                        # APPLICATION # Rust with Cargo
+            index.js=;package.json={};main.py=;build.gradle=                      # APPLICATION # Gradle
+            index.js=;package.json={};main.py=;Gemfile=;config.ru=                # APPLICATION # Ruby with Rack
+            index.js=;package.json={};main.py=;composer.json={};index.php=        # APPLICATION # PHP
+            """)
+    void aLoneScriptPushesNothingAside(String files, BuildOutput.Kind kind, String recipe) throws Exception {
+        BuildPlan plan = plan(Optional.empty(), split(files));
+
+        assertEquals(kind, plan.output().kind());
+        assertTrue(plan.recipe().startsWith(recipe) && !plan.recipe().contains(", and "), plan.recipe());
+    }
+
+    @Test
+    void aLoneWorkerHasAnInstanceAndKeepsTheOtherKeys() throws Exception {
+        standIn("node", "");
+
+        String conf = Packer.serviceConf(run(plan(Optional.empty(), "index.js=", "service.conf={ name = bot }")).file())
+                .orElseThrow();
+
+        assertEquals(Map.of("kind", "worker", "command", List.of("node", "index.js")),
+                ServiceConfText.roles(conf).get("worker").root().unwrapped());
+        assertTrue(conf.contains("bot") && log.contains("so it is a worker"), conf + log);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', commentCharacter = '%', textBlock = """
+            Pipfile=python_version = '3.9'                                       # Python 3.9 (Pipfile)
+            Pipfile=;.python-version=3.9                                         # Python 3.9 (.python-version)
+            Pipfile.lock={'requires': {'python_full_version': '3.9.1'}}          # Python 3.9.1 (Pipfile.lock)
+            requirements.txt=;mise.toml=python = '3.9'                           # Python 3.9 (mise.toml)
+            pyproject.toml=project.requires-python = '<3.10';runtime.txt=3       # Python <3.10 (pyproject.toml)
+            package.json={'engines': {'node': '>=18'}};.nvmrc=20                 # Node.js 20 (.nvmrc)
+            package.json={'volta': {'node': '20.1.0'}}                           # Node.js 20.1.0 (package.json)
+            package.json={'devEngines': {'runtime': [{'name': 'node', 'version': '^20'}]}} # Node.js ^20 (package.json)
+            """)
+    void aFurtherVersionIsPreferredAndRefusesNoToolchain(String files, String wish) throws Exception {
+        BuildPlan plan = plan(Optional.empty(), split(files + ";Procfile=web: python a"));
+
+        assertEquals(List.of(wish), plan.preferred().stream().map(ToolchainNeed::describe).toList());
+        assertTrue(plan.needs().stream().allMatch(need -> need.accepts(wish.startsWith("Python") ? "3.14.0" : "26.0.0")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', commentCharacter = '%', textBlock = """
+            package.json={};bun.lock=;package-lock.json=                         # bun.lock is passed over, because npm
+            package.json={};yarn.lock=;pnpm-lock.yaml=                           # yarn.lock is passed over, because pnpm
+            package.json={'packageManager': 'bun@1.2.3'};package-lock.json=      # package-lock.json is passed over, because bun
+            package.json={'packageManager': 'yarn@stable'}                       # packageManager of package.json is passed over
+            package.json={'engines': {'yarn': '1.x'}}                            # the version of yarn in package.json is passed
+            package.json={'engines': {'bun': 'file:a'}}                          # the version of bun in package.json is passed
+            package.json={'engines': {'node': '22'}};.nvmrc=newest               # .nvmrc asks for Node.js 'newest'
+            pyproject.toml=;pdm.lock=                                            # pdm.lock is passed over
+            uv.lock=;poetry.lock=                                                # poetry.lock is passed over
+            requirements.txt=;Pipfile=                                           # Pipfile is passed over
+            requirements.txt=;package.json={};yarn.lock=                         # yarn.lock is passed over
+            Pipfile=                                                             # Pipfile is passed over
+            go.mod=;uv.lock=                                                     # uv.lock is passed over
+            """)
+    void whatIsPassedOverIsNamed(String files, String warning) throws Exception {
+        List<String> warnings = plan(Optional.empty(), split(files + ";Procfile=web: ./a")).warnings();
+
+        assertTrue(warnings.size() == 1 && warnings.getFirst().startsWith(warning), warnings::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', commentCharacter = '%', textBlock = """
+            package.json={};bun.lockb=                                           # node_installer='bun'
+            package.json={'packageManager': 'bun@1.2.3'};bun.lock=               # node_bun_version='1.2.3'
+            package.json={'engines': {'bun': '1.2.x'}};pnpm-lock.yaml=           # node_bun_version='1.2.x'
+            package.json={'engines': {'yarn': '1.22.19'}};yarn.lock=             # node_wished_package='yarn@1.22.19'
+            package.json={'engines': {'yarn': '4.x'}};yarn.lock=                 # node_wished_package=''
+            package.json={'engines': {'yarn': '3.x'}};yarn.lock=__metadata: version: 6 # package='@yarnpkg/cli-dist@3.x'
+            package.json={'engines': {'npm': 'please-use-yarn'}};yarn.lock=      # node_installer='yarn'
+            Pipfile=;Pipfile.lock=                                               # python_list='Pipfile.lock'
+            Pipfile=;pyproject.toml=tool.black.line-length = 1                   # python_list='Pipfile'
+            """)
+    void whatIsFollowedGetsNoWarning(String files, String ofScript) throws Exception {
+        BuildPlan plan = plan(Optional.empty(), split(files + ";Procfile=web: ./a"));
+
+        assertEquals(List.of(), plan.warnings());
+        assertTrue(plan.script().contains(ofScript), plan::script);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', commentCharacter = '%', textBlock = """
+            package.json={};bun.lock=                                # npm install --include=dev # Bun could not be installed
+            package.json={'engines': {'yarn': '1.2.3'}};yarn.lock=   # yarn install              # asks for yarn 1.2.3, but
+            package.json={'packageManager': 'npm@8.1.0'}             # npm install --include=dev # asks for npm 8.1.0, but
+            """)
+    void withoutTheWishedToolASourceBuildsWithAWarning(String files, String install, String warning) throws Exception {
+        standIn("npm", "case $* in *bun@* | *yarn@1.2.3) exit 1 ;; esac");
+        standIn("yarn", "");
+        standIn("node", "case $2 in *semver*) exit 1 ;; esac");
+
+        run(plan(Optional.empty(), split(files + ";Procfile=web: ./a")));
+
+        assertTrue(log.contains("$ " + install) && log.contains(warning), log);
+    }
+
+    @Test
+    void herokusScriptsRunBeforeTheInstallationAndAfterTheBuild() throws Exception {
+        standIn("npm", "echo $1 $2 $NODE_ENV >>calls");
+
+        run(plan(Optional.empty(),
+                split("server.js=;package.json={'scripts': {'heroku-cleanup': 'a', 'build': 'b', 'heroku-prebuild': 'c'}}")));
+
+        assertEquals(List.of("run heroku-prebuild production", "install --include=dev", "run build production",
+                "run heroku-cleanup production"), Files.readAllLines(folder.resolve("calls")));
     }
 
     @Test
@@ -226,6 +365,11 @@ class RecipesTest {
         assertEquals("https://mirror.invalid/all/", PackageMirror.NPM.variables(url).get("NPM_CONFIG_REGISTRY"));
     }
 
+    private void standIn(String program, String script) throws IOException {
+        assertTrue(Files.writeString(directory.resolve(program), "#!/bin/sh\n" + script).toFile().setExecutable(true));
+        variables.put("PATH", directory + ":" + System.getenv("PATH"));
+    }
+
     private static String[] split(String files) {
         return files.replace('\'', '"').split(";", -1);
     }
@@ -246,7 +390,7 @@ class RecipesTest {
                 .forEach(name -> script.environment().put(name, directory.toString()));
         script.environment().putAll(variables);
         Process process = script.start();
-        String log = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        log = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), log);
         return BuiltFolder.pack(folder, plan.output(), directory);
     }

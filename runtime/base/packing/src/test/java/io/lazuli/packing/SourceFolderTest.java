@@ -235,6 +235,12 @@ class SourceFolderTest {
             OPTIONAL | pom.xml=;target/a.jar=
             OPTIONAL | Dockerfile=;index.html=
             OPTIONAL | Procfile=wrong;pom.xml=
+            REQUIRED | main.py=
+            REQUIRED | index.js=
+            REQUIRED | server.js=
+            REQUIRED | Pipfile=;app.py=
+            NONE     | index.html=;index.js=;server.js=
+            NONE     | Procfile=web: python3 main.py;main.py=;Pipfile=
             NONE     | index.html=
             NONE     | notes.txt=
             """)

@@ -1,12 +1,15 @@
 package io.lazuli.packing.recipe;
 
 import io.lazuli.packing.PackingException;
+import io.lazuli.packing.Procfile;
+import io.lazuli.packing.RoleFinder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Chooses the recipes of one source.
@@ -16,7 +19,7 @@ import java.util.regex.Pattern;
  */
 record RecipeChoice(List<Recipe> recipes, List<String> warnings) {
 
-    private static final Pattern NODE_COMMAND = Pattern.compile("(?<!\\w)(node|npm|npx|pnpm|yarn)(?!\\w)");
+    private static final Pattern NODE_COMMAND = Pattern.compile("(?<!\\w)(node|npm|npx|pnpm|yarn|bunx?)(?!\\w)");
     private static final Pattern PYTHON_COMMAND =
             Pattern.compile("(?<!\\w)(python3?|gunicorn|uvicorn|daphne|celery|flask|streamlit)(?!\\w)|\\.py(?!\\w)");
     private static final String INDEX = "index.html";
@@ -25,7 +28,9 @@ record RecipeChoice(List<Recipe> recipes, List<String> warnings) {
     static boolean recognizes(SourceFiles source) {
         return MavenRecipe.fits(source) || PythonRecipe.fits(source) || NodeRecipe.fits(source)
                 || DotnetRecipe.fitsBelowTop(source) || RecipeDefinition.ALL.stream()
-                        .anyMatch(one -> one.manifest(source).or(() -> loneFile(one, source)).isPresent());
+                        .anyMatch(one -> one.manifest(source).or(() -> loneFile(one, source)).isPresent())
+                || ((PythonRecipe.hasOnlyPipfile(source) || LoneScript.isPossible(source))
+                        && Procfile.pathIn(source.tree()).isEmpty() && !source.hasAny(RoleFinder.serviceConfIn(source.tree())));
     }
 
     /**
@@ -33,8 +38,61 @@ record RecipeChoice(List<Recipe> recipes, List<String> warnings) {
      * @param declared whether the source says how it starts
      */
     static RecipeChoice of(SourceFiles source, String command, boolean declared) throws IOException, PackingException {
+        RecipeChoice choice = byManifests(source, command, declared);
+        if (!command.isEmpty()) {
+            return choice;
+        }
+        List<Recipe> recipes = declared ? choice.withPipfile(source)
+                : choice.startsNothing() && !RoleFinder.isFinished(source.tree()) ? choice.orLastResort(source)
+                : choice.recipes();
+        return new RecipeChoice(recipes, Stream.concat(choice.warnings().stream(), unusedLists(source, recipes)).toList());
+    }
+
+    private boolean startsNothing() {
+        return recipes.stream().allMatch(recipe -> recipe.start() == Recipe.Start.UNKNOWN && isOf(recipe, "python", "node"));
+    }
+
+    private static boolean isOf(Recipe recipe, String... names) {
+        return List.of(names).contains(recipe.name());
+    }
+
+    /** A Pipfile without a lock and a lone script come last, so they never push another language or a site aside. */
+    private List<Recipe> orLastResort(SourceFiles source) throws IOException, PackingException {
+        List<Recipe> ofPipfile = PythonRecipe.hasOnlyPipfile(source) ? List.of(PythonRecipe.of(source, false)) : List.of();
+        if (ofPipfile.stream().anyMatch(recipe -> recipe.start() != Recipe.Start.UNKNOWN)) {
+            return ofPipfile;
+        }
+        Optional<LoneScript> script = LoneScript.of(source);
+        return script.isPresent() ? script.get().recipes() : ofPipfile.isEmpty() ? recipes : ofPipfile;
+    }
+
+    /** Adds the libraries of a Pipfile without a lock, if a role runs Python. */
+    private List<Recipe> withPipfile(SourceFiles source) throws IOException, PackingException {
+        String roles = source.procfile() + "\n" + source.text(RoleFinder.serviceConfIn(source.tree()));
+        if (!PythonRecipe.hasOnlyPipfile(source) || recipes.stream().anyMatch(recipe -> isOf(recipe, "maven", "dotnet"))
+                || !PYTHON_COMMAND.matcher(roles).find()) {
+            return recipes;
+        }
+        List<Recipe> all = new ArrayList<>(recipes);
+        all.add(all.isEmpty() || isOf(all.getFirst(), "node") ? 0 : 1, PythonRecipe.of(source, false));
+        return all;
+    }
+
+    /** The lists of Python and the lock files of Node.js that no recipe reads. Maven and MSBuild call npm themselves. */
+    private static Stream<String> unusedLists(SourceFiles source, List<Recipe> recipes) {
+        Stream<String> python = recipes.stream().anyMatch(recipe -> isOf(recipe, "python")) ? Stream.empty()
+                : Stream.of(PythonRecipe.list(source)).filter(file -> !file.isEmpty())
+                        .map(file -> file + " is passed over, because no role is known to run Python");
+        Stream<String> node = recipes.stream().anyMatch(recipe -> isOf(recipe, "node", "maven", "dotnet")) ? Stream.empty()
+                : NodeManager.ALL_LOCKS.stream().filter(source::hasAny)
+                        .map(file -> file + " is passed over, because no build script and no line of a Procfile needs Node.js");
+        return Stream.concat(python, node);
+    }
+
+    private static RecipeChoice byManifests(SourceFiles source, String command, boolean declared)
+            throws IOException, PackingException {
         String commands = source.procfile() + "\n" + command;
-        List<Recipe> builtIn = builtIn(source, commands);
+        List<Recipe> builtIn = builtIn(source, commands, !command.isEmpty());
         List<RecipeDefinition> fitting = RecipeDefinition.ALL.stream().filter(one -> one.manifest(source).isPresent()).toList();
         if (builtIn.stream().anyMatch(recipe -> recipe.start() == Recipe.Start.PROGRAM)) {
             return new RecipeChoice(builtIn, command.isEmpty() ? passedOver(source, fitting, builtIn.getFirst()) : List.of());
@@ -74,7 +132,7 @@ record RecipeChoice(List<Recipe> recipes, List<String> warnings) {
             recipes.add(builtIn.getFirst());
         }
         if (NodeRecipe.fits(source)) {
-            Recipe node = NodeRecipe.of(source);
+            Recipe node = NodeRecipe.of(source, false);
             if (isUsed(node, commands) || chosen.usesNode(source)) {
                 recipes.add(node);
             }
@@ -88,7 +146,8 @@ record RecipeChoice(List<Recipe> recipes, List<String> warnings) {
     }
 
     /** The recipes that are Java code. Maven and MSBuild call npm themselves. */
-    private static List<Recipe> builtIn(SourceFiles source, String commands) throws IOException, PackingException {
+    private static List<Recipe> builtIn(SourceFiles source, String commands, boolean hasCommand)
+            throws IOException, PackingException {
         if (MavenRecipe.fits(source)) {
             return List.of(MavenRecipe.of(source));
         }
@@ -98,10 +157,10 @@ record RecipeChoice(List<Recipe> recipes, List<String> warnings) {
         }
         List<Recipe> recipes = new ArrayList<>();
         if (python) {
-            recipes.add(PythonRecipe.of(source));
+            recipes.add(PythonRecipe.of(source, hasCommand));
         }
         if (NodeRecipe.fits(source)) {
-            Recipe node = NodeRecipe.of(source);
+            Recipe node = NodeRecipe.of(source, hasCommand);
             if (!python || isUsed(node, commands)) {
                 recipes.add(node);
             }

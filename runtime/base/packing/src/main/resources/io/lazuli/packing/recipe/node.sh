@@ -5,7 +5,14 @@ node_prepare() {
   export NPM_CONFIG_FUND=false NPM_CONFIG_AUDIT=false NPM_CONFIG_UPDATE_NOTIFIER=false
   export PATH="$app/$tools/node/bin:$PATH:$app/node_modules/.bin"
   profile 'export NODE_ENV="${NODE_ENV:-production}" NEXT_TELEMETRY_DISABLED=1 NPM_CONFIG_UPDATE_NOTIFIER=false'
-  case $build_command in '' | *"$node_manager"*) node_install_manager ;; esac
+  node_usual_manager=$node_manager
+  # A word such as 'bundle' does not name Bun.
+  case " $build_command " in '  ' | *[!a-z]bun[!a-z]* | *[!a-z]bunx[!a-z]*) [ -z "$node_bun_version" ] || node_add_bun ;; esac
+  case $build_command in
+    '') if $node_installs && [ "$node_installer" != bun ]; then node_install_manager; fi ;;
+    *"$node_manager"*) node_install_manager ;;
+  esac
+  node_compare_versions
   if [ -d "$cache/next" ] && [ ! -e .next ]; then
     mkdir .next
     cp -Rp "$cache/next" .next/cache
@@ -17,13 +24,17 @@ node_install_manager() {
   has npm || fail "the toolchain has Node.js, but no npm"
   [ -n "$node_manager_package" ] || return 0
   node_share_trust
-  step npm install --global --prefer-offline --prefix "$tools/node" "$node_manager_package"
+  if [ -z "$node_wished_package" ] || ! node_install_tool "$node_wished_package"; then
+    node_install_tool "$node_manager_package"
+  fi
   export PNPM_HOME="$cache/pnpm-home" YARN_GLOBAL_FOLDER="$cache/yarn-global"
   # Plug'n'Play would lead into the cache, which instances do not have.
   export YARN_NODE_LINKER=node-modules YARN_ENABLE_TELEMETRY=0
   profile 'export PATH="$PWD/'"$tools"'/node/bin:$PATH" YARN_NODE_LINKER=node-modules YARN_ENABLE_TELEMETRY=0' \
     'export pnpm_config_verify_deps_before_run=false'
 }
+
+node_install_tool() { step npm install --global --prefer-offline --prefix "$tools/node" "$1"; }
 
 # The other managers do not read the global settings of npm, and neither does npm with a prefix. All read this variable.
 node_share_trust() {
@@ -40,8 +51,71 @@ node_share_trust() {
   [ ! -s "$TMPDIR/npm-roots.pem" ] || export NODE_EXTRA_CA_CERTS="$TMPDIR/npm-roots.pem"
 }
 
+# Its own install script would download past the mirror, and keep two copies. The baseline runs on the most processors.
+node_install_bun() {
+  step npm install --global --prefer-offline --ignore-scripts --prefix "$TMPDIR/bun" "bun@$1" || return
+  for node_bun in "$TMPDIR"/bun/lib/node_modules/bun/node_modules/@oven/*-baseline/bin/bun \
+    "$TMPDIR"/bun/lib/node_modules/bun/node_modules/@oven/*/bin/bun; do
+    if "$node_bun" --version >/dev/null 2>&1; then
+      mkdir -p "$tools/node/bin" && mv "$node_bun" "$tools/node/bin/bun" && ln -sf bun "$tools/node/bin/bunx"
+      return
+    fi
+  done
+  return 1
+}
+
+node_add_bun() {
+  node_share_trust
+  if node_install_bun "$node_bun_version" || { [ "$node_bun_version" != 1 ] && node_install_bun 1; }; then
+    export BUN_INSTALL_CACHE_DIR="$cache/bun"
+    profile 'export PATH="$PWD/'"$tools"'/node/bin:$PATH"'
+  elif [ "$node_installer" = bun ]; then
+    warn "Bun could not be installed, so $node_manager installs the libraries, and passes over any lock file of Bun"
+    node_installer=$node_manager
+  else
+    warn "Bun could not be installed"
+  fi
+  rm -rf "$TMPDIR/bun"
+}
+
+# Warns of each version that the source asks for in vain. The library for ranges is that of npm.
+node_compare_versions() {
+  [ -n "$node_asked_versions" ] || return 0
+  printf '%s\n' "$node_asked_versions" | while read -r program file range; do
+    version=$("$program" --version 2>/dev/null </dev/null) || continue
+    node -e 'const [npm, version, range] = process.argv.slice(1);
+      const semver = require(require.resolve("semver", { paths: [path.dirname(fs.realpathSync(npm))] }));
+      process.exit(semver.satisfies(version, range) ? 0 : 1)' "$(command -v npm)" "$version" "$range" 2>/dev/null </dev/null ||
+      warn "$file asks for $program $range, but the build has $version"
+  done
+}
+
 node_build() {
+  $node_installs || return 0
+  [ "$node_installer" != bun ] || node_manager=bun
   [ -z "$node_prebuild" ] || node_run_before_install "$node_prebuild"
+  if [ "$node_installer" != bun ] || ! node_install_by_bun; then
+    node_manager=$node_usual_manager
+    [ "$node_installer" != bun ] || node_install_manager
+    node_install_by_manager
+  fi
+  export NODE_ENV="${NODE_ENV:-production}"
+  [ -z "$node_script" ] || step "$node_manager" run "$node_script"
+}
+
+# With links into the cache, a build that changes a library would change it for the next one.
+node_install_by_bun() {
+  node_lock=bun.lock
+  [ -f bun.lock ] || node_lock=bun.lockb
+  node_modules_are_new=true
+  [ ! -e node_modules ] || node_modules_are_new=false
+  if node_install "$node_lock" --frozen-lockfile bun install --backend=copyfile --no-progress; then return 0; fi
+  warn "bun install has failed, so $node_usual_manager installs the libraries, and passes over any lock file of Bun"
+  if $node_modules_are_new; then rm -rf node_modules; fi
+  return 1
+}
+
+node_install_by_manager() {
   case $node_manager_package in
     pnpm@*) node_install pnpm-lock.yaml --frozen-lockfile pnpm install --reporter=append-only ;;
     yarn@*)
@@ -55,14 +129,12 @@ node_build() {
       step npm install --include=dev
     fi ;;
   esac
-  export NODE_ENV="${NODE_ENV:-production}"
-  [ -z "$node_script" ] || step "$node_manager" run "$node_script"
 }
 
 node_run_before_install() (
   export NODE_ENV="${NODE_ENV:-production}" pnpm_config_verify_deps_before_run=false
   # Since version 2, Yarn runs no script before it has installed.
-  case $node_manager_package in @yarnpkg/*) step npm run "$1" ;; *) step "$node_manager" run "$1" ;; esac
+  case $node_manager/$node_manager_package in yarn/@yarnpkg/*) step npm run "$1" ;; *) step "$node_manager" run "$1" ;; esac
 )
 
 # node_install LOCK_FILE OPTION_FOR_IT COMMAND...

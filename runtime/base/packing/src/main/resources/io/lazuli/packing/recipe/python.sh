@@ -21,8 +21,14 @@ python_environment() {
     printf '%s\n' '#!/bin/sh' 'exec "${0%/*}/python3" -m pip "$@"' >"$1/bin/pip"
     chmod +x "$1/bin/pip"
     ln -s pip "$1/bin/pip3"
-  else
-    "$python_base" -m venv "$1" || fail "the toolchain has Python, but no pip; Debian's package is python3-pip"
+  elif ! "$python_base" -m venv "$1" >"$TMPDIR/errors" 2>&1; then
+    case $python_list$python_libraries in
+      '' | Pipfile) "$python_base" -m venv --clear --without-pip "$1" ;;
+      *)
+        cat "$TMPDIR/errors"
+        fail "the toolchain has Python, but no pip; Debian's package is python3-pip"
+        ;;
+    esac
   fi
 }
 
@@ -30,7 +36,7 @@ python_environment() {
 python_tool() {
   if ! has "$1"; then
     python_environment "$HOME/python-tool"
-    step "$HOME/python-tool/bin/pip" install --quiet "$1"
+    step "$HOME/python-tool/bin/pip" install --quiet "$1" || return
     PATH="$PATH:$HOME/python-tool/bin"
   fi
 }
@@ -57,9 +63,13 @@ python_build() {
     uv.lock) python_install_by_uv ;;
     Pipfile.lock)
       python_tool pipenv
-      [ -z "$PIP_INDEX_URL" ] || export PIPENV_PYPI_MIRROR="$PIP_INDEX_URL"
-      step pipenv sync
+      python_run_pipenv sync
       ;;
+    Pipfile) python_install_unlocked_pipfile ;;
+    '') if [ -n "$python_libraries" ]; then
+      warn "there is no requirements.txt, so the only libraries are the newest $python_libraries and its server"
+      step pip install "$python_libraries"
+    fi ;;
     poetry.lock)
       python_tool poetry
       step poetry install --only main --no-root --no-interaction
@@ -69,6 +79,19 @@ python_build() {
   if $is_site && [ -f mkdocs.yml ]; then step mkdocs build; fi
   if [ -n "$python_manage" ] && [ -e "$VIRTUAL_ENV/bin/django-admin" ]; then python_collect_static_files; fi
   python_hook bin/post_compile
+}
+
+python_run_pipenv() {
+  [ -z "$PIP_INDEX_URL" ] || export PIPENV_PYPI_MIRROR="$PIP_INDEX_URL"
+  step pipenv "$@"
+}
+
+# The machine may have the libraries, so a source with roles builds without them.
+python_install_unlocked_pipfile() {
+  warn "there is no Pipfile.lock, so each build takes the newest versions that the Pipfile allows"
+  if python_tool pipenv && python_run_pipenv install; then return 0; fi
+  $has_roles || [ -f pyproject.toml ] || fail "the libraries of the Pipfile could not be installed"
+  warn "the Pipfile is passed over, because its libraries could not be installed"
 }
 
 # The lock file has addresses, which lead past a mirror. Its hashes keep a public library from replacing a private one.
