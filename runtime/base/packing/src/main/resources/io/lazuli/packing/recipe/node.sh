@@ -6,6 +6,9 @@ node_prepare() {
   export PATH="$app/$tools/node/bin:$PATH:$app/node_modules/.bin"
   profile 'export NODE_ENV="${NODE_ENV:-production}" NEXT_TELEMETRY_DISABLED=1 NPM_CONFIG_UPDATE_NOTIFIER=false'
   node_usual_manager=$node_manager
+  # Any command of pnpm 12 may write a lock file, which then has no libraries.
+  node_own_pnpm_lock=
+  [ ! -f pnpm-lock.yaml ] || node_own_pnpm_lock=pnpm-lock.yaml
   # A word such as 'bundle' does not name Bun.
   case " $build_command " in '  ' | *[!a-z]bun[!a-z]* | *[!a-z]bunx[!a-z]*) [ -z "$node_bun_version" ] || node_add_bun ;; esac
   case $build_command in
@@ -117,7 +120,7 @@ node_install_by_bun() {
 
 node_install_by_manager() {
   case $node_manager_package in
-    pnpm@*) node_install pnpm-lock.yaml --frozen-lockfile pnpm install --reporter=append-only ;;
+    pnpm@*) node_install "$node_own_pnpm_lock" --frozen-lockfile pnpm install --reporter=append-only ;;
     yarn@*)
       node_lead_yarn_to_mirror
       node_install yarn.lock --frozen-lockfile yarn install --non-interactive --no-progress
