@@ -24,7 +24,8 @@ record LoneScript(SourceFiles source, String file) {
     private static final Pattern NODE_SERVES = Pattern.compile("env(?:\\.|\\[[\"'])PORT(?!\\w)|(?<!\\w)createServer\\("
             + "|(?:[aA]pp|[sS]erver|http|fastify|\\))\\.listen\\(|(?<!\\w)serve\\(");
     private static final Pattern PYTHON_SERVES = Pattern.compile("(?:environ\\[|environ\\.get\\(|getenv\\()[\"']PORT[\"']"
-            + "|(?<!\\w)(?:serve_forever|serve|run_app|uvicorn\\.run|Flask|FastAPI)\\(|\\.listen\\([^)\"']");
+            + "|(?<!\\w)(?:serve_forever|serve|run_app|uvicorn\\.run|Flask|FastAPI|FastHTML|Bottle|Quart|Sanic|Starlette)\\("
+            + "|\\.listen\\([^)\"']");
 
     /** It reads only names. Beside a page, JavaScript may be that of the browser. */
     static boolean isPossible(SourceFiles source) {

@@ -7,7 +7,7 @@ lone_finish() {
     echo "$lone_file is taken for a server, so it is the web role. It must listen on the port in the variable PORT."
     default_process "web: $lone_program $lone_file"
   else
-    echo "$lone_file shows no sign of a server, so it is a worker: it has no address, and starts again whenever it ends."
+    echo "$lone_file shows no sign of a server, so it is a worker: it has no address, and must run until it is stopped."
     echo "If it is a server, add a Procfile with the line: web: $lone_program $lone_file"
     printf '%s\n' "$lone_conf" >"$lone_conf_path"
   fi
