@@ -286,8 +286,22 @@ class RecipesTest {
     }
 
     @Test
+    void whereBunFailsNpmInstallsAndBuilds() throws Exception {
+        standIn("npm", """
+                bin=$TMPDIR/bun/lib/node_modules/bun/node_modules/@oven/any/bin
+                case $* in *bun@*) mkdir -p "$bin" && echo '[ "$1" = --version ]' >"$bin/bun" && chmod +x "$bin/bun" ;; esac
+                """);
+        standIn("node", "");
+
+        run(plan(Optional.empty(), split("server.js=;bun.lock=;package.json={'scripts': {'build': 'b'}}")));
+
+        assertTrue(log.contains("bun install has failed") && log.contains("$ npm install --include=dev\n$ npm run build"), log);
+    }
+
+    @Test
     void herokusScriptsRunBeforeTheInstallationAndAfterTheBuild() throws Exception {
         standIn("npm", "echo $1 $2 $NODE_ENV >>calls");
+        variables.put("NODE_ENV", "");
 
         run(plan(Optional.empty(),
                 split("server.js=;package.json={'scripts': {'heroku-cleanup': 'a', 'build': 'b', 'heroku-prebuild': 'c'}}")));

@@ -81,6 +81,17 @@ class FreshCloneIT {
     }
 
     @Test
+    @Tag("long")
+    void bunInstallsItsLockFileAndRunsALoneScript() {
+        cloneAndDeploy("bun", "", "object 1m 1.2.3");
+    }
+
+    @Test
+    void aLoneScriptOfPythonAnswersAfterItsHook() {
+        cloneAndDeploy("lone", "", "made by a hook");
+    }
+
+    @Test
     void flaskNeedsNoProcfileAndRunsWithItsOwnLibraries() {
         cloneAndDeploy("flask", "", "/.lazuli-tools/python/");
     }
