@@ -74,7 +74,9 @@ class Mirror(http.server.BaseHTTPRequestHandler):
         self.send_header("Content-Type", form)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
-        self.wfile.write(body)
+        self.wfile.write(body if self.command == "GET" else b"")
+
+    do_HEAD = do_GET
 
 
 ours, theirs = socket.socketpair()
