@@ -23,6 +23,7 @@ public enum Prerequisite {
     DEBOOTSTRAP("Install the packages debootstrap and dpkg.", "command -v debootstrap && command -v dpkg-deb"),
     DJANGO("Install the packages python3-django and python3-psycopg2.", "/usr/bin/python3 -c 'import django, psycopg2'"),
     DNSMASQ("Install the package dnsmasq-base.", "command -v dnsmasq"),
+    DOKUWIKI("Run on a Debian whose apt-get can download the package dokuwiki.", "apt-cache show dokuwiki"),
     DOTNET("Install the SDK of .NET with ASP.NET Core.", "dotnet --list-runtimes | grep AspNetCore"),
     FAKETIME("Install the package faketime.", "ls /usr/lib/*/faketime/libfaketimeMT.so.1"),
     GIT("Install the package git.", "command -v git"),
@@ -56,6 +57,9 @@ public enum Prerequisite {
             "unshare --net ip link && ! ip -oneline address | grep -v '^[0-9]*: lo '"),
     PEBBLE("Install the package pebble.", "command -v pebble"),
     PERL("Install the package perl.", "command -v perl"),
+    PHP("Install the packages composer, libapache2-mod-php, php-intl, php-mysql, php-pgsql, php-laravel-framework, php-symfony"
+            + " and unzip.", "ls /usr/lib/apache2/modules/libphp* /usr/share/php/Illuminate /usr/share/php/Symfony/Bundle"
+                    + " && command -v composer && command -v unzip && php --re intl && php --re mysqli && php --re pgsql"),
     POSTGIS("Install the package postgresql-15-postgis-3.", "ls /usr/share/postgresql/*/extension/postgis.control"),
     POSTGRESQL("Install the package postgresql, of version 15 or newer.", postgres("(1[5-9]|[2-9][0-9])")),
     POSTGRESQL_15("Install the package postgresql-15.", postgres("15")),
