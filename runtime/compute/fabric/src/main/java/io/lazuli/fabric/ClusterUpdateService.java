@@ -283,7 +283,7 @@ final class ClusterUpdateService implements UpdateService {
                                     .collect(Collectors.toMap(RoleSpec::name, RoleSpec::ownVolumes)),
                             current.roles().stream().filter(role -> role.options().hasImage())
                                     .collect(Collectors.toMap(RoleSpec::name, role -> role.options().image())),
-                            BuildLedger.of(state).options()));
+                            BuildLedger.of(state).options(), overrides.password()));
         }));
     }
 
@@ -342,8 +342,9 @@ final class ClusterUpdateService implements UpdateService {
 
     /** It names all secrets anew. Two nodes that see the same state send the same request. */
     private CompletionStage<Roll> roll(DeploymentState state) {
+        Overrides current = state.current().overrides();
         return roll(state, new Change(HistoryEntry.FOR_SECRETS + state.revision(),
-                Overrides.ofSecrets(state.current().overrides().secrets()), Set.of(), false, UpdatePolicy.DEFAULT));
+                Overrides.ofSecrets(current.secrets()).withPassword(current.password()), Set.of(), false, UpdatePolicy.DEFAULT));
     }
 
     private CompletionStage<Roll> roll(DeploymentState state, Change change) {

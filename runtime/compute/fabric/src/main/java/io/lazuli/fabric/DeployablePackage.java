@@ -151,7 +151,7 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     private RoleFeature newestFeature() {
         boolean ofTeams = !overrides.secrets().isEmpty() || overrides.settings().containsKey(Overrides.ALL_ROLES);
-        RoleFeature ofFlags = ofTeams ? RoleFeature.SECRETS
+        RoleFeature ofFlags = overrides.password().isPresent() ? RoleFeature.PASSWORD : ofTeams ? RoleFeature.SECRETS
                 : overrides.memoryMib().isEmpty() ? RoleFeature.FIRST : RoleFeature.UPDATES;
         return Stream.concat(Stream.of(ofFlags), RoleLevels.ofVersion(roles, overrides.keys()))
                 .max(Comparator.comparingInt(RoleFeature::level)).orElseThrow();

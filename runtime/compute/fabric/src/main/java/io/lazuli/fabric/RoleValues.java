@@ -57,14 +57,14 @@ final class RoleValues {
     }
 
     /**
-     * The overrides of the next version. Those that fit no role of its package are dropped.
+     * The overrides of the next version. Those that fit no role of its package are dropped. The password outlasts a reset.
      *
      * @throws FabricException if the change drops one that does not exist, or they become too many
      */
     static Overrides carriedOver(Overrides earlier, PackageManifest manifest, Change change) {
         Set<String> known = earlier.slots();
-        Set<String> unset = change.unset().stream().map(Overrides::slot).map(key -> meant(key, known))
-                .flatMap(key -> withinBlock(key, known)).collect(Collectors.toSet());
+        Set<String> unset = change.unset().stream().filter(key -> !key.equals(Overrides.PASSWORD)).map(Overrides::slot)
+                .map(key -> meant(key, known)).flatMap(key -> withinBlock(key, known)).collect(Collectors.toSet());
         for (String key : new TreeSet<>(unset)) {
             if (!known.contains(key)) {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE,
@@ -76,6 +76,7 @@ final class RoleValues {
                 .filter((role, property) -> role.equals(Overrides.ALL_ROLES)
                         || (property.equals(Overrides.ROUTES) && hasEndpoint(manifest, role))
                         || manifest.role(role).filter(found -> applies(property, found.kind())).isPresent())
+                .withPassword(earlier.password().filter(secret -> !change.unset().contains(Overrides.PASSWORD)))
                 .and(change.overrides()));
         long bytes = next.values().entrySet().stream()
                 .mapToLong(value -> (value.getKey() + value.getValue()).getBytes(StandardCharsets.UTF_8).length).sum();
@@ -163,7 +164,8 @@ final class RoleValues {
     }
 
     private static Map<String, String> described(VersionSpec version) {
-        Map<String, String> values = new HashMap<>(Overrides.ofSecrets(byRole(version.roles(), RoleSpec::secrets)).values());
+        Map<String, String> values = new HashMap<>(Overrides.ofSecrets(byRole(version.roles(), RoleSpec::secrets))
+                .withPassword(version.overrides().password()).values());
         values.put("package", version.packageDigest());
         for (DatabaseRef database : RoleSpec.databasesOf(version.roles())) {
             values.merge(Overrides.key(Overrides.ALL_ROLES, Overrides.DATABASES), database.knownAs(),

@@ -4,6 +4,8 @@ import static io.lazuli.fabric.DeployablePackage.explained;
 import static io.lazuli.fabric.FabricActors.found;
 
 import io.lazuli.api.Permission;
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.HistoryEntry.Cause;
 import io.lazuli.fabric.api.Overrides;
@@ -52,9 +54,12 @@ record VersionPreparer(FabricActors actors, FabricSettings settings, PackageSour
                 Overrides next = RoleValues.yieldedToNewRules(carried, state.latest(), manifest, change)
                         .and(ProcfileCounts.kept(state.latest(), manifest, cause, change))
                         .and(cause == Cause.ROLLBACK ? RoleValues.countsOfLostRules(state.current(), manifest) : Overrides.NONE);
+                if (cause == Cause.STAGE) {
+                    requireSamePassword(state, next);
+                }
                 // Checked first, so that no more secrets are looked up than a deployment may have.
                 DeployablePackage checked = DeployablePackage.of(state.name(), digest, manifest, next, settings);
-                return next.secrets().isEmpty() ? CompletableFuture.completedStage(checked)
+                return next.secretRefs().isEmpty() ? CompletableFuture.completedStage(checked)
                         : actors.reached(checked.formatLevel(), checked.feature())
                                 .thenCompose(level -> pinned(state, cause, next, change))
                                 .thenApply(pinned -> DeployablePackage.of(state.name(), digest, manifest, pinned, settings));
@@ -62,6 +67,14 @@ record VersionPreparer(FabricActors actors, FabricSettings settings, PackageSour
         })).thenCompose(checked -> cause == Cause.ROLLBACK ? CompletableFuture.completedStage(checked)
                 : volumePaths.keysBelowApp(state, checked.roles()).thenCompose(keys -> keys.values().isEmpty()
                         ? admitPolicies(state, checked) : prepare(state, cause, digest, earlier, change.with(keys))));
+    }
+
+    /** Both versions have the same data and may share visitors, so neither a swap nor a share may change who gets in. */
+    private static void requireSamePassword(DeploymentState state, Overrides staged) {
+        if (!staged.password().map(SecretRef::name).equals(state.latest().overrides().password().map(SecretRef::name))) {
+            throw new FabricException(FabricErrorCode.UPDATE_CONFLICT, "a staged version has the password of the live one, so"
+                    + " --staged cannot change it; first run 'lazuli set " + state.name() + "' with that option");
+        }
     }
 
     /** The keys are checked once the package is read, and so not on the caller's thread. */

@@ -122,10 +122,12 @@ record VersionSwitches(ClusterUpdateService updates, VersionPreparer preparer, F
                         + name + "' lists the versions"));
     }
 
+    /** A rollback neither opens nor closes the site, and brings no former password back. */
     private static Overrides basis(DeploymentState state, HistoryEntry earlier, Overrides current) {
         Overrides restored = earlier.overrides()
                 .filter((role, property) -> !property.equals(Overrides.INSTANCES) || state.current().role(role).isEmpty());
-        return restored.complete() ? restored.and(Overrides.ofCounts(current.counts())) : current;
+        return restored.complete() ? restored.and(Overrides.ofCounts(current.counts())).withPassword(current.password())
+                : current;
     }
 
     private CompletionStage<Accepted> returnTo(
@@ -220,6 +222,11 @@ record VersionSwitches(ClusterUpdateService updates, VersionPreparer preparer, F
         if (lost.opensAny() && !change.weakenSignIn()) {
             throw new FabricException(FabricErrorCode.UPDATE_CONFLICT, "without the update to version " + version + ", "
                     + lost.clauses().collect(Collectors.joining(", and ")) + "; add --weaken-sign-in to cancel it all the same");
+        }
+        if (update.target().overrides().password().isPresent() && state.current().overrides().password().isEmpty()
+                && state.versions().number() > 0 && update.stage() != UpdateStage.REVERTING && !change.weakenSignIn()) {
+            throw new FabricException(FabricErrorCode.UPDATE_CONFLICT, "without the update to version " + version
+                    + ", the site has no password; add --weaken-sign-in to cancel it all the same");
         }
         return actors.change(state.name(), cancellation(state, change))
                 .thenApply(changed -> new Accepted(Effect.CANCELLING, version, lost.warnings())

@@ -29,8 +29,8 @@ final class Exchange implements RequestForwarder.Listener {
     private static final int STATUS_CLIENT_LEFT = 499;
 
     /**
-     * The sign-in is checked in ADMITTING. A command to an entity is read whole in READING_COMMAND, and is with its entity in
-     * SHORTCUT. A request without an instance is WAITING.
+     * The password and the sign-in are checked in ADMITTING. A command to an entity is read whole in READING_COMMAND, and is
+     * with its entity in SHORTCUT. A request without an instance is WAITING.
      */
     private enum State { ADMITTING, READING_COMMAND, SHORTCUT, CHOOSING, WAITING, CONNECTING, SENT, ENDED }
 
@@ -40,6 +40,7 @@ final class Exchange implements RequestForwarder.Listener {
     private final RequestHead request;
     private final RoutedRequest routed;
     private final RequestPolicy policy;
+    private final PasswordCheck password;
     private final EffectiveLimits limits;
     /** Null for any other request. */
     private final GrpcCall call;
@@ -72,6 +73,7 @@ final class Exchange implements RequestForwarder.Listener {
         role = routed.access().narrow(match.role(), shared.table);
         side = role.info();
         policy = new RequestPolicy(shared, routed);
+        password = new PasswordCheck(loop, routed);
         limits = EffectiveLimits.of(role.info().policy().limits(), shared.settings);
         expectation = new Expectation(request, loop.times);
         startNanos = loop.nowNanos();
@@ -93,10 +95,26 @@ final class Exchange implements RequestForwarder.Listener {
             answerWith(redirect.get());
         } else if (policy.isInMaintenance(role)) {
             turnAway();
+        } else if (password.isDue(role.info())) {
+            checkPassword();
         } else if (role.signIn().isEmpty()) {
             proceed(startNanos);
         } else {
             admit(role.signIn());
+        }
+    }
+
+    /** It comes before the sign-in, and keeps strangers from the demand as that does. */
+    private void checkPassword() {
+        enter(State.ADMITTING);
+        password.decide(role.info(), this::passwordChecked, this::flushRequest);
+    }
+
+    private void passwordChecked(Optional<Page> refusal) {
+        if (state == State.ADMITTING && refusal.isEmpty() && !hasPassed(role.signIn())) {
+            admit(role.signIn());
+        } else {
+            admitted(refusal);
         }
     }
 
@@ -129,11 +147,16 @@ final class Exchange implements RequestForwarder.Listener {
     }
 
     /**
-     * Checks the request anew if rules have come since its admission. Returns whether it does so.
+     * Checks the request anew if rules or another password have come since its admission. Returns whether it does so.
      *
      * @param ofInstance that is chosen, which may be newer than the table
      */
     private boolean admitAgain(SignInRule ofInstance) {
+        if (password.isDue(role.info())) {
+            forwarder.leaveUpstream();
+            checkPassword();
+            return true;
+        }
         List<SignInRule> own = ofInstance.isOn() ? List.of(ofInstance) : List.of();
         if (hasPassed(role.signIn()) && hasPassed(own)) {
             return false;
@@ -345,6 +368,7 @@ final class Exchange implements RequestForwarder.Listener {
 
     private void amend(HttpResponse head) {
         policy.amend(head.headers(), side.staged());
+        password.amend(head.headers());
         if (admission != null) {
             admission.amend(head.headers());
         }
@@ -412,7 +436,7 @@ final class Exchange implements RequestForwarder.Listener {
         if (isReconnectable()) {
             long graceNanos = loop.times.streamGraceNanos();
             if (AttemptTimeout.ofStream(limits, upstream, graceNanos, silentNanos, nowNanos) != AttemptTimeout.NONE
-                    || !hasPassed(role.signIn()) || upstream.isSuperseded()) {
+                    || !hasPassed(role.signIn()) || password.isDue(role.info()) || upstream.isSuperseded()) {
                 endStream();
             }
         } else if (upstream.isSuperseded()) {
@@ -435,7 +459,7 @@ final class Exchange implements RequestForwarder.Listener {
             }
         } else if (timeout == AttemptTimeout.SILENT) {
             endCall(GrpcStatus.UNAVAILABLE, "The call has been silent for too long.");
-        } else if (call.isStream() && !hasPassed(role.signIn())) {
+        } else if (call.isStream() && (!hasPassed(role.signIn()) || password.isDue(role.info()))) {
             endCall(GrpcStatus.UNAVAILABLE, "The sign-in has changed.");
         }
     }

@@ -15,6 +15,7 @@ import io.lazuli.net.relay.SandboxConnector;
 import io.lazuli.net.relay.StreamEnd;
 import io.lazuli.net.tls.ServerCertificates;
 import io.lazuli.service.Samples;
+import io.lazuli.service.keys.SecretValues;
 import io.lazuli.service.network.PortTunnels;
 import io.lazuli.spec.packages.PageContent;
 import io.lazuli.spec.role.PageFile;
@@ -186,9 +187,15 @@ public final class Gateway implements AutoCloseable {
         shared.customPages.readFrom(packages);
     }
 
-    /** Repeats the reads of pages that have failed, each after its backoff. It does not block. */
-    public void retryPages() {
+    /** Until this is called, deployments with a password get no visitors. */
+    public void readPasswordsFrom(SecretValues secrets) {
+        shared.passwords.readFrom(secrets);
+    }
+
+    /** Repeats the reads of pages and passwords that have failed, each after its backoff. It does not block. */
+    public void retryReads() {
         shared.customPages.retryFailed();
+        shared.passwords.retryFailed();
     }
 
     public Barriers barriers() {
@@ -254,6 +261,7 @@ public final class Gateway implements AutoCloseable {
         shared.visits.update(roles);
         shared.log.keepOnly(roles.stream().map(WebRoleInfo::deployment).collect(Collectors.toSet()));
         shared.customPages.update(roles);
+        shared.passwords.update(roles);
         shared.table = shared.table.update(roles, instances, this::isRelayed, shared.clock.nanos());
         shared.holdLimiter.keepOnly(shared.table.holding().stream().map(ServedRole::demand).collect(Collectors.toSet()));
         shared.portLimiter.keepOnly(port -> shared.table.find(port.deployment(), port.role()).isPresent());

@@ -3,6 +3,7 @@ package io.lazuli.gateway;
 import io.lazuli.gateway.policy.GzipEncoder;
 import io.lazuli.gateway.policy.NodeAddresses;
 import io.lazuli.gateway.policy.RateLimiter;
+import io.lazuli.gateway.policy.SitePasswords;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.gateway.signin.Origins;
 import io.lazuli.gateway.signin.SignInCheck;
@@ -33,6 +34,7 @@ final class SharedState {
     final Clock clock;
     final Pages pages;
     final CustomPages customPages;
+    final SitePasswords passwords;
     final Barriers barriers;
     final Origins origins;
     final RequestLog log;
@@ -72,6 +74,7 @@ final class SharedState {
         this.location = location;
         this.clock = clock;
         customPages = new CustomPages(clock);
+        passwords = new SitePasswords(clock);
         barriers = new Barriers(clock);
         portLimiter = new PortLimiter(settings.ports(), settings.security().descriptors());
         pages = new Pages(location, settings.security(), () -> stopping ? Optional.of("this node is stopping") : obstacle.get(),

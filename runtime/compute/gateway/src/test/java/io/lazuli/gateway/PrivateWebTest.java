@@ -10,8 +10,10 @@ import io.lazuli.spec.role.Isolation;
 import io.lazuli.spec.role.NetworkOptions;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleOptions;
+import io.lazuli.spec.role.SecretRef;
 import io.lazuli.spec.web.EntityShortcut;
 import io.lazuli.spec.web.Exposure;
+import io.lazuli.spec.web.SitePassword;
 import io.lazuli.spec.web.WebRoleInfo;
 import io.lazuli.support.entity.HttpCommands;
 import java.io.IOException;
@@ -39,6 +41,18 @@ class PrivateWebTest extends NetworkFixture {
 
         list(PUBLIC_WEB, at(second.ready().port(), second.ready(), PUBLIC_WEB));
         client.request("GET /").expect(503);
+    }
+
+    @OverProtocols
+    void onlyTheOwnProjectNeedsNoPassword() throws Exception {
+        start("", PUBLIC_WEB);
+        gateway.update(List.of(SHOP.withExposure(PUBLIC_WEB)
+                .withPassword(Optional.of(new SitePassword(TEAM, new SecretRef("door", 1), 0)))),
+                List.of(ready(first, PUBLIC_WEB)));
+        fromSandbox(channel -> gateway.privatePorts().accept(channel, caller("other"))).send(BY_NAME + "\n").expect(401);
+        Wire own = fromSandbox(channel -> gateway.privatePorts().accept(channel, caller(TEAM))).send(BY_NAME + "\n");
+        first.asked().ok("inside");
+        assertEquals("inside", own.expect(200));
     }
 
     @OverProtocols

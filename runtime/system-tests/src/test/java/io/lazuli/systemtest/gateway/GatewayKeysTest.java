@@ -15,6 +15,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -68,6 +69,47 @@ class GatewayKeysTest {
         awaitAnswer("node-2", "shop", " 503 ", "Back soon");
     }
 
+    @Test
+    void aPasswordOutlivesDeploysRollbacksSwapsAndRestoresUntilItIsTakenOff() throws IOException {
+        String shop = writeSite();
+        run("deploy --min-ready 0", shop);
+        String shown = run("set shop --min-ready 0 --basic-auth").text();
+        String generated = run("secret show shop.basic-auth").text().strip();
+        assertTrue(shown.contains(generated), shown);
+        awaitPassword("node-1", "shop", generated);
+        assertFalse(Stream.of("config shop --json", "history shop --json", "deploy --min-ready 0 --basic-auth " + shop)
+                .anyMatch(command -> run(command).text().contains(generated)));
+        assertTrue(cloud.run("secret", "rm", "shop.basic-auth").error().contains("is used by shop"));
+
+        run("deploy --min-ready 0 --reset --key compression=on", shop);
+        run("rollback shop --to 1 --min-ready 0");
+        awaitPassword("node-1", "shop", generated);
+        assertTrue(cloud.run("deploy", shop, "--staged", "--no-basic-auth").error().contains("--staged cannot change it"));
+        run("deploy --staged --min-ready 0", shop);
+        awaitPassword("node-1", "staging-shop", generated);
+        run("swap shop --min-ready 0");
+        run("secret set shop.basic-auth --file", Files.writeString(root.resolve("password"), "Sésame").toString());
+        awaitPassword("node-1", "shop", "Sésame");
+
+        String backups = root.resolve("backups").toString();
+        run("backup", backups);
+        run("rm shop --purge");
+        run("restore --deployment shop", backups);
+        run("start shop");
+        cloud.addNode("lazuli.node.roles = [edge]");
+        awaitPassword("node-2", "shop", "Sésame");
+        run("set shop --min-ready 0 --no-basic-auth");
+        awaitAnswer("node-2", "shop", " 200 ");
+    }
+
+    private void awaitPassword(String node, String label, String password) {
+        String header = "Authorization: Basic "
+                + Base64.getEncoder().encodeToString((":" + password).getBytes(StandardCharsets.UTF_8)) + "\r\n";
+        Await.until(() -> "the page in " + answer(node, label, header), Await.PATIENCE,
+                () -> answer(node, label, header).contains("Welcome"));
+        awaitAnswer(node, label, " 401 ");
+    }
+
     private void changeKeysWithoutARestart() {
         List<JsonNode> before = run("ps shop --json").json().findValues("sinceMillis");
         assertFalse(before.isEmpty());
@@ -110,11 +152,15 @@ class GatewayKeysTest {
     }
 
     private String answer(String node, String label) {
+        return answer(node, label, "");
+    }
+
+    private String answer(String node, String label, String headerLines) {
         URI gateway = URI.create(cloud.gatewayEndpoint(node));
         try (Socket socket = new Socket(gateway.getHost(), gateway.getPort())) {
             socket.setSoTimeout((int) Await.PATIENCE.toMillis());
-            socket.getOutputStream().write(("GET / HTTP/1.1\r\nHost: " + label + ".localhost\r\nConnection: close\r\n\r\n")
-                    .getBytes(StandardCharsets.US_ASCII));
+            socket.getOutputStream().write(("GET / HTTP/1.1\r\nHost: " + label + ".localhost\r\n" + headerLines
+                    + "Connection: close\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             return e.toString();

@@ -64,6 +64,9 @@ public final class ConfigApi {
             "/role-keys", Permission.OPERATE, Empty.class, SettableKeys.class,
             "Lists the keys of service.conf that a body can set; 503 while a node would ignore them").on(Target.ANY);
 
+    /** Among the keys of {@link Settings}, and in {@code unset}. Its value names the secret that visitors must know. */
+    public static final String BASIC_AUTH = "*.basic-auth";
+
     private ConfigApi() {}
 
     /**
@@ -73,7 +76,7 @@ public final class ConfigApi {
      * @param settings each {@code role.key=value}
      * @param secrets each {@code role.key=name of a secret}
      * @param keys each {@code role.key=value}, with one of {@link #KEYS}; {@code unset=role.keys.key} takes one back.
-     *     The key of all roles is {@code *.databases}
+     *     The keys of all roles are {@code *.databases} and {@link #BASIC_AUTH}
      * @param build is ignored by a node without builds, as is the next
      * @param fromBuild of a deploy: the number of the build whose result it is
      */
@@ -199,10 +202,11 @@ public final class ConfigApi {
      * @param volumes by role; absent if there are none
      * @param images likewise
      * @param build absent if the deployment remembers nothing
+     * @param basicAuth the secret that visitors must know; absent if there is none
      */
     public record Config(int version, List<Setting> settings, @Omittable Map<String, Map<String, String>> keys,
             @Omittable Map<String, List<Deployment.DeclaredVolume>> volumes,
-            @Omittable Map<String, Deployment.Image> images, @Omittable BuildConfig build) {}
+            @Omittable Map<String, Deployment.Image> images, @Omittable BuildConfig build, @Omittable SecretUse basicAuth) {}
 
     /**
      * @param source {@code package}, {@code deployment} or {@code role}; each overrides those before it

@@ -45,6 +45,9 @@ public final class ConfigCommand extends CloudCommand {
         Table table = new Table("ROLE", "KEY", "FROM", "VALUE");
         config.settings().forEach(setting -> table.row(setting.role(), setting.key(), setting.source(), value(setting)));
         String settings = config.settings().isEmpty() ? name + " has no settings." : table.toString();
+        if (config.basicAuth() != null) {
+            settings += "\n\nVisitors need the password in " + value(config.basicAuth()) + ".";
+        }
         if (config.images() != null) {
             Table images = new Table("ROLE", "IMAGE", "DIGEST");
             config.images().forEach((role, image) -> images.row(role, image.reference(), image.digest()));
@@ -74,6 +77,10 @@ public final class ConfigCommand extends CloudCommand {
         if (secret == null) {
             return setting.masked() ? Redactor.HIDDEN : setting.value().replace("\n", "\\n");
         }
+        return value(secret);
+    }
+
+    private static String value(ConfigApi.SecretUse secret) {
         String remark = secret.newest() == 0 ? "; it has no value" : "; the newest is " + secret.newest();
         return "[secret " + secret.name() + ", version " + secret.version() + (secret.newest() == secret.version() ? "" : remark)
                 + "]";

@@ -70,6 +70,9 @@ public final class DeployCommand extends UpdateCommand {
     private OverrideOptions overrides;
 
     @Mixin
+    private PasswordOptions password;
+
+    @Mixin
     private PolicyOptions policy;
 
     @Mixin
@@ -104,6 +107,7 @@ public final class DeployCommand extends UpdateCommand {
     private int deploy() {
         Optional<SetupConf> asked = source.setup();
         setupOptions.check(asked, source.label());
+        password.check(() -> adminBefore(asked));
         Overrides given = overrides.read(console(), () -> adminBefore(asked));
         AdminClient admin = switch (source) {
             case DeploySource.Packable packable -> adminBefore(asked);
@@ -142,6 +146,7 @@ public final class DeployCommand extends UpdateCommand {
             beginSetup(asked.get(), target.name());
             admin = admin();
         }
+        password.addTo(given, admin, target.name(), told());
         readBefore(admin, target.name());
         return await(admin, target.name(), submit(admin, given, target, digest, build));
     }
@@ -174,6 +179,7 @@ public final class DeployCommand extends UpdateCommand {
         } else if (staged) {
             lossCheck.runForStaging(admin, console(), target.name());
         } else {
+            password.addIfDeployed(given, admin, target.name(), told());
             lossCheck.run(admin, console(), target.name(), digest, given);
         }
     }

@@ -36,6 +36,9 @@ public final class SetCommand extends UpdateCommand {
     private KeyOptions keys;
 
     @Mixin
+    private PasswordOptions password;
+
+    @Mixin
     private PolicyOptions policy;
 
     @Mixin
@@ -43,7 +46,7 @@ public final class SetCommand extends UpdateCommand {
 
     @Override
     public Integer call() {
-        if (assignments.isEmpty() && unset.isEmpty() && sources.isEmpty() && keys.isEmpty()) {
+        if (assignments.isEmpty() && unset.isEmpty() && sources.isEmpty() && keys.isEmpty() && password.isEmpty()) {
             throw new CliException("nothing is to be set: write ROLE.KEY=VALUE or --unset ROLE.KEY");
         }
         Overrides overrides = new Overrides(false);
@@ -55,6 +58,8 @@ public final class SetCommand extends UpdateCommand {
         AdminClient admin = admin();
         keys.addTo(overrides, () -> admin);
         overrides.keys().addAll(ofBlocks);
+        password.check(() -> admin);
+        password.addIfDeployed(overrides, admin, name, told());
         SettingWarnings.print(admin, console(), () -> admin.call(DeploymentApi.SHOW, new OfDeployment(name)).packageDigest(),
                 OverrideOptions.settingKeys(others));
         Runnable check = () -> lossCheck.run(admin, console(), name, null, overrides);

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.api;
 
+import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.spec.conf.GatewayConf;
 import io.lazuli.spec.role.Route;
 import io.lazuli.spec.role.SecretRef;
@@ -7,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
  * What people have set instead of a package's values. The keys are paths as in {@code service.conf}: {@code web.instances},
  * {@code web.memory} (MiB), {@code web.routes} (separated by commas) and {@code web.settings.KEY}. A setting that refers to a
  * secret is {@code web.secrets.KEY}, with the value {@code name@version}. Those of the whole deployment have the role {@code *}.
- * Any other key of a role is {@code web.keys.KEY}.
+ * Any other key of a role is {@code web.keys.KEY}. {@code *.basic-auth} refers to the secret that visitors must know.
  *
  * @param complete false for a deployment of an earlier release, which stored its values merged with those of the package
  */
@@ -35,6 +37,7 @@ public record Overrides(Map<String, String> values, boolean complete) {
     /** It is set for all roles, as are the keys that lead its names to other databases. */
     public static final String DATABASES = "databases";
     public static final String ALL_ROLES = "*";
+    public static final String PASSWORD = ConfigApi.BASIC_AUTH;
     /** In a {@link SecretRef} of a change. No stored version has it. */
     public static final int UNPINNED = 0;
 
@@ -66,7 +69,7 @@ public record Overrides(Map<String, String> values, boolean complete) {
     public static Overrides ofSecrets(Map<String, Map<String, SecretRef>> secrets) {
         Map<String, String> values = new HashMap<>();
         secrets.forEach((role, own) -> own.forEach((name, secret) ->
-                values.put(key(role, SECRETS + name), secret.name() + "@" + secret.version())));
+                values.put(key(role, SECRETS + name), text(secret))));
         return new Overrides(values, true);
     }
 
@@ -141,19 +144,38 @@ public record Overrides(Map<String, String> values, boolean complete) {
     }
 
     public Map<String, Map<String, SecretRef>> secrets() {
-        return byRoleAndName(SECRETS, text -> new SecretRef(
-                text.substring(0, text.indexOf('@')), Integer.parseInt(text.substring(text.indexOf('@') + 1))));
+        return byRoleAndName(SECRETS, Overrides::secretRef);
+    }
+
+    /** The secret that visitors must know. No role gets it. */
+    public Optional<SecretRef> password() {
+        return Optional.ofNullable(values.get(PASSWORD)).map(Overrides::secretRef);
+    }
+
+    public Overrides withPassword(Optional<SecretRef> secret) {
+        Map<String, String> changed = new HashMap<>(values);
+        changed.compute(PASSWORD, (key, former) -> secret.map(Overrides::text).orElse(null));
+        return new Overrides(changed, complete);
+    }
+
+    private static SecretRef secretRef(String text) {
+        return new SecretRef(text.substring(0, text.indexOf('@')), Integer.parseInt(text.substring(text.indexOf('@') + 1)));
+    }
+
+    private static String text(SecretRef secret) {
+        return secret.name() + "@" + secret.version();
     }
 
     public Set<SecretRef> secretRefs() {
-        return secrets().values().stream().flatMap(own -> own.values().stream()).collect(Collectors.toSet());
+        return Stream.concat(secrets().values().stream().flatMap(own -> own.values().stream()), password().stream())
+                .collect(Collectors.toSet());
     }
 
     /** The same settings, with other versions of their secrets. */
     public Overrides pinned(UnaryOperator<SecretRef> pin) {
         Map<String, Map<String, SecretRef>> secrets = secrets();
         secrets.values().forEach(own -> own.replaceAll((name, secret) -> pin.apply(secret)));
-        return and(ofSecrets(secrets));
+        return and(ofSecrets(secrets)).withPassword(password().map(pin));
     }
 
     private <T> Map<String, Map<String, T>> byRoleAndName(String prefix, Function<String, T> parse) {

@@ -129,10 +129,11 @@ public interface UpdateService {
 
     /** @param newest the number of each secret's newest version, if it has one */
     record Config(int version, List<Setting> settings, Map<String, Integer> newest, Map<String, Map<String, String>> keys,
-            Map<String, List<VolumeMount>> volumes, Map<String, ImageOptions> images, BuildOptions build) {
+            Map<String, List<VolumeMount>> volumes, Map<String, ImageOptions> images, BuildOptions build,
+            Optional<SecretRef> password) {
 
         public Config(int version, List<Setting> settings, Map<String, Integer> newest, Map<String, Map<String, String>> keys) {
-            this(version, settings, newest, keys, Map.of(), Map.of(), BuildOptions.NONE);
+            this(version, settings, newest, keys, Map.of(), Map.of(), BuildOptions.NONE, Optional.empty());
         }
     }
 

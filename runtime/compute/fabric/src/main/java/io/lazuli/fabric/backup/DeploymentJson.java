@@ -28,6 +28,8 @@ public final class DeploymentJson {
 
     private static final Pattern SETTING =
             Pattern.compile("[^.]+\\." + Pattern.quote(Overrides.SETTINGS) + "(.*)", Pattern.DOTALL);
+    /** An earlier release would restore the site without its password, but refuses a version that lacks {@code values}. */
+    private static final String VALUES_WITH_PASSWORD = "valuesWithPassword";
     private static final String MAINTENANCE = "maintenance";
     private static final String VERSIONS_WITH_NETWORK = "versionsWithNetwork";
     private static final String VERSIONS_WITH_IMAGES = "versionsWithImages";
@@ -95,7 +97,7 @@ public final class DeploymentJson {
         if (version.origin().exists()) {
             json.put("build", version.origin().number()).put("commit", version.origin().commit());
         }
-        ObjectNode values = json.putObject("values");
+        ObjectNode values = json.putObject(version.overrides().password().isPresent() ? VALUES_WITH_PASSWORD : "values");
         ArrayNode secretSettings = json.putArray("secretSettings");
         new TreeMap<>(version.overrides().values()).forEach((key, value) -> {
             Matcher setting = SETTING.matcher(key);
@@ -119,7 +121,8 @@ public final class DeploymentJson {
             }
             int number = json.required("version").asInt();
             Map<String, String> values = new TreeMap<>();
-            Stream.of(json.required("values"), item.secrets().path(Integer.toString(number)))
+            JsonNode plain = json.required(json.has(VALUES_WITH_PASSWORD) ? VALUES_WITH_PASSWORD : "values");
+            Stream.of(plain, item.secrets().path(Integer.toString(number)))
                     .forEach(some -> some.properties().forEach(value -> values.put(value.getKey(), value.getValue().asText())));
             json.required("secretSettings").forEach(key -> missing.add(key.asText()));
             missing.removeAll(values.keySet());

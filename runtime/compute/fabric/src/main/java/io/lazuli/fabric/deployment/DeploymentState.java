@@ -445,7 +445,7 @@ public record DeploymentState(
         return spec.withTenancy(tenancy()).withTenure(tenure.number())
                 .withVolumeVersion(new VolumeVersion(
                         used.number(), versions.dataOfVersion(used.number()), used.awaitsJobs(), used.awaitsRuns()))
-                .ofDeployment(createdAtMillis, allVersions().anyMatch(Version::hasSignIn));
+                .ofDeployment(createdAtMillis, allVersions().anyMatch(Version::needsRoleSecret));
     }
 
     private List<DesiredCopy> copies() {

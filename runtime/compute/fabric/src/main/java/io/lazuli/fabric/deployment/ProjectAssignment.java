@@ -126,6 +126,10 @@ public final class ProjectAssignment {
             return Optional.of("the builds of '" + name + "' use secrets of its project; take those back with 'lazuli set " + name
                     + " --build-unset KEY' first");
         }
+        if (state.current().overrides().password().isPresent()) {
+            return Optional.of("the password of '" + name + "' is a secret of its project; stop it, and take that off with"
+                    + " 'lazuli set " + name + " --no-basic-auth' first");
+        }
         return state.allVersions().anyMatch(version -> !version.overrides().secretRefs().isEmpty())
                 ? Optional.of("'" + name + "' uses secrets of its project; take those settings back with 'lazuli set " + name
                         + " --unset KEY' first")

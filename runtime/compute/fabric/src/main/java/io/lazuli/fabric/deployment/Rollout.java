@@ -57,7 +57,7 @@ final class Rollout {
         this.oldCopies = update.stage() == UpdateStage.REVERTING ? former
                 : former.stream().filter(copy -> !isMigrated(copy)).map(this::renumbered).toList();
         oldCopies.stream().filter(this::rolls).forEach(copy -> rolling.put(copy.spec().key(), copy));
-        boolean callersLackSecret = !current.hasSignIn();
+        boolean callersLackSecret = !current.needsRoleSecret();
         for (DesiredCopy copy : newCopies) {
             DesiredCopy old = rolling.get(copy.spec().key());
             if (rolls(copy) && (old == null || old.spec().generation() != copy.spec().generation())) {

@@ -177,10 +177,8 @@ final class UpdateTransitions {
 
     /** The roles that keep their instances if they run the same. Data returns to a volume only before a start. */
     private static List<RoleSpec> mayGoOn(Version current, DeploymentRequest.StartUpdate start) {
-        // With the first sign-in all roles start anew, because they need the secret that passes it.
-        boolean firstSignIn =
-                !current.hasSignIn() && start.target().roles().stream().anyMatch(role -> role.options().hasSignIn());
-        return firstSignIn ? List.of()
+        // With the first sign-in or password all roles start anew, because they need the secret that passes it.
+        return !current.needsRoleSecret() && Version.needsRoleSecret(start.target()) ? List.of()
                 : current.roles().stream().filter(role -> start.dataOfVersion() == 0 || role.ownVolumes().isEmpty()).toList();
     }
 

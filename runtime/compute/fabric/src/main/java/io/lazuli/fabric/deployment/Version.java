@@ -80,9 +80,14 @@ public record Version(
                 .withExposure(Exposure.of(tenancy, role.kind(), role.options()))).toList();
     }
 
-    /** Whether any of its roles has one. */
-    boolean hasSignIn() {
-        return roles.stream().anyMatch(role -> role.options().hasSignIn());
+    boolean needsRoleSecret() {
+        return needsRoleSecret(spec());
+    }
+
+    /** Whether calls between its roles must pass a sign-in or a password. */
+    static boolean needsRoleSecret(VersionSpec version) {
+        return version.overrides().password().isPresent()
+                || version.roles().stream().anyMatch(role -> role.options().hasSignIn());
     }
 
     /** As a predecessor, of which a successor keeps the instances of these roles at most. */

@@ -3,6 +3,7 @@ package io.lazuli.fabric.deployment;
 import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.spec.role.RoleSpec;
 import io.lazuli.spec.web.Exposure;
+import io.lazuli.spec.web.SitePassword;
 import io.lazuli.spec.web.WebRoleInfo;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -38,8 +39,16 @@ public final class WebRoles {
     /** What gateways route now: production first, then what is staged. */
     public static List<WebRoleInfo> served(DeploymentState state) {
         List<String> onDemand = AutoCounts.following(state).stream().map(RoleSpec::name).toList();
-        return byVersions(state).stream().map(role -> role.staged() ? role : role.withTraffic(state.traffic()))
+        Optional<SitePassword> password = password(state);
+        return byVersions(state).stream().map(role -> role.withPassword(password))
+                .map(role -> role.staged() ? role : role.withTraffic(state.traffic()))
                 .map(role -> !role.staged() && onDemand.contains(role.role()) ? role.withOnDemand(true) : role).toList();
+    }
+
+    /** A first password holds from the start of its update. Any other change of it holds when the update ends. */
+    private static Optional<SitePassword> password(DeploymentState state) {
+        return state.allVersions().flatMap(version -> version.overrides().password().stream()).findFirst()
+                .map(secret -> new SitePassword(state.tenancy().project(), secret, state.createdAtMillis()));
     }
 
     private static List<WebRoleInfo> byVersions(DeploymentState state) {

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -37,6 +38,7 @@ final class ChangeParameters {
     private static final int MAX_OVERRIDES = 1_000;
     private static final Pattern KEY = Pattern.compile("([^.=]+)\\.([^=]+)=(.*)", Pattern.DOTALL);
     private static final Pattern REQUEST_ID = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+    private static final String PASSWORD_KEY = ConfigApi.BASIC_AUTH + "=";
     private static final long MIB = 1 << 20;
 
     private ChangeParameters() {}
@@ -54,7 +56,8 @@ final class ChangeParameters {
         Overrides overrides = Overrides.of(
                 counts(change.counts()), settings(change.settings()), routes(change.routes()), memoryMib(change.memory()))
                 .and(Overrides.of(Map.of(), settings(body.settings()), Map.of(), Map.of()))
-                .and(Overrides.ofSecrets(secrets(body.secrets()))).and(Overrides.ofKeys(keys(body.keys())));
+                .and(Overrides.ofSecrets(secrets(body.secrets()))).and(Overrides.ofKeys(keys(body.keys())))
+                .withPassword(password(body.keys()));
         UpdatePolicy policy = new UpdatePolicy(
                 change.pauseAfter(), millis(change.minReadySeconds(), UpdatePolicy.DEFAULT.minReadyMillis()),
                 millis(change.healthTimeoutSeconds(), UpdatePolicy.DEFAULT.healthTimeoutMillis()));
@@ -100,6 +103,9 @@ final class ChangeParameters {
     private static Map<String, Map<String, String>> keys(List<String> texts) {
         Map<String, Map<String, String>> keys = new HashMap<>();
         for (String text : bounded(texts)) {
+            if (text.startsWith(PASSWORD_KEY)) {
+                continue;
+            }
             Matcher key = KEY.matcher(text);
             if (!key.matches()) {
                 throw ApiException.invalid("a key is set as role.key=value, as in web.health=/up, not as '" + text + "'");
@@ -116,6 +122,12 @@ final class ChangeParameters {
             keys.computeIfAbsent(ofAll ? role : Name.ROLE.checked(role), any -> new HashMap<>()).put(name, value);
         }
         return keys;
+    }
+
+    /** It travels as a key, because a node of an earlier release refuses that, but would ignore a new field. */
+    static Optional<SecretRef> password(List<String> keys) {
+        return bounded(keys).stream().filter(text -> text.startsWith(PASSWORD_KEY)).reduce((earlier, later) -> later)
+                .map(text -> new SecretRef(SecretApi.checkedName(text.substring(PASSWORD_KEY.length())), Overrides.UNPINNED));
     }
 
     /** People copy values from a {@code service.conf}. The values of one header have quotes of their own. */

@@ -25,6 +25,7 @@ import io.lazuli.fabric.api.UpdateService.IfExists;
 import io.lazuli.spec.packages.PackageSource;
 import io.lazuli.spec.role.ImageOptions;
 import io.lazuli.spec.role.Route;
+import io.lazuli.spec.role.SecretRef;
 import io.lazuli.spec.web.WebRoleInfo;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +105,8 @@ public record UpdateRoutes(
     }
 
     static UpdateService.Change read(UpdateApi.Change change, Settings body, Call call) {
-        if (!body.secrets().isEmpty() || (body.build() != null && !body.build().secrets().isEmpty())) {
+        if (!body.secrets().isEmpty() || (body.build() != null && !body.build().secrets().isEmpty())
+                || ChangeParameters.password(body.keys()).isPresent()) {
             ChangeParameters.requireRightToSecrets(call);
         }
         return ChangeParameters.read(change, body).withBuild(BuildChange.of(BuildRequests.edit(body.build())));
@@ -195,12 +197,17 @@ public record UpdateRoutes(
         config.volumes().forEach((role, mounts) -> volumes.put(role, DeploymentRoutes.declared(mounts)));
         return new ConfigApi.Config(config.version(), config.settings().stream().map(setting -> {
             boolean hidden = masked && Masking.hides(setting.key(), setting.value());
-            ConfigApi.SecretUse secret = setting.secret().map(pinned -> new ConfigApi.SecretUse(
-                    pinned.name(), pinned.version(), config.newest().getOrDefault(pinned.name(), 0))).orElse(null);
+            ConfigApi.SecretUse secret = use(setting.secret(), config);
             return new ConfigApi.Setting(setting.role(), setting.key(), ApiJson.word(setting.source()),
                     hidden || secret != null ? null : setting.value(), hidden, secret);
         }).toList(), config.keys().isEmpty() ? null : config.keys(), volumes.isEmpty() ? null : volumes,
-                images(config.images()), BuildRequests.config(config.build(), masked));
+                images(config.images()), BuildRequests.config(config.build(), masked), use(config.password(), config));
+    }
+
+    /** Null if there is no secret. */
+    private static ConfigApi.SecretUse use(Optional<SecretRef> secret, UpdateService.Config config) {
+        return secret.map(pinned -> new ConfigApi.SecretUse(
+                pinned.name(), pinned.version(), config.newest().getOrDefault(pinned.name(), 0))).orElse(null);
     }
 
     /** Null if there are none. */

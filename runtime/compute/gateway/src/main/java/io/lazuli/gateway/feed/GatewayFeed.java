@@ -201,7 +201,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
         ticksAsMember += isMember() ? 1 : 0;
         protectCloudNames();
         gateway.setNodeHosts(computeHosts());
-        gateway.retryPages();
+        gateway.retryReads();
         gateway.barriers().retry();
         Optional<StoreVoters> known = voters.get();
         boolean mayHaveMajority = majority.look(known, reachableNodes());

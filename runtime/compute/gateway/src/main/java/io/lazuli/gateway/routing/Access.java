@@ -57,7 +57,8 @@ public record Access(
         return role.only(instance -> reachesRole && reaches(instance, table));
     }
 
-    private boolean isOfProject(Exposure exposure) {
+    /** Whether the sender is in the network of the role's project, or has a tunnel into it. */
+    public boolean isOfProject(Exposure exposure) {
         return exposure.hasOwnNetwork() && exposure.project().equals(project);
     }
 }

@@ -23,6 +23,7 @@ import io.lazuli.service.RelayPort;
 import io.lazuli.service.Samples;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.Steps;
+import io.lazuli.service.keys.SecretValues;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.service.usage.Owner;
 import io.lazuli.service.usage.UsageKey;
@@ -84,6 +85,7 @@ record RunningGateway(Gateway gateway, GatewayLocation place, EdgeState state, C
         gateway.signIn(new Identities(
                 node.require(Authenticator.class), node.require(BrowserSignIn.class), node.require(ManagedIdentities.class)));
         gateway.readPagesFrom(node.require(PackageSource.class)::page);
+        gateway.readPasswordsFrom(node.require(SecretValues.class));
         gateway.reachSandboxesBy(NodeRelay.sandboxesOf(node));
     }
 

@@ -79,10 +79,15 @@ public final class SignInCheck {
         if (secret.isEmpty()) {
             return ofSender(guarded, rules);
         }
-        return identities.deployments().isRoleSecret(guarded.deployment(), rules.deploymentCreatedAtMillis(), secret)
-                .exceptionallyCompose(failure -> CallerResolver.refusal(failure).isPresent() ? completedFuture(false)
-                        : CompletableFuture.failedFuture(failure))
+        return isRoleSecret(guarded.deployment(), rules.deploymentCreatedAtMillis(), secret)
                 .thenCompose(genuine -> genuine ? completedFuture(ANONYMOUS) : ofSender(guarded, rules));
+    }
+
+    /** Unlike the other results, this one fails if the node cannot tell. */
+    public CompletableFuture<Boolean> isRoleSecret(String deployment, long createdAtMillis, String presented) {
+        return identities.deployments().isRoleSecret(deployment, createdAtMillis, presented)
+                .exceptionallyCompose(failure -> CallerResolver.refusal(failure).isPresent() ? completedFuture(false)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     private CompletableFuture<Verdict> ofSender(GuardedRequest guarded, Rules rules) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * What one run has from the cloud's issuer.
  *
  * @param endpoints those that the role is told of, because it has an identity or a sign-in
- * @param roleSecret present if a role of its deployment has a sign-in
+ * @param roleSecret present if its deployment has a sign-in or a password
  * @param pass for the process that is started for this run. A role host keeps that of its first run
  */
 public record RunIdentity(Map<CloudService, String> endpoints, Optional<String> roleSecret, Optional<Pass> pass) {

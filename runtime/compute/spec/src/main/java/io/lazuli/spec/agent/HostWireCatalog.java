@@ -43,6 +43,7 @@ import io.lazuli.spec.web.CatalogId;
 import io.lazuli.spec.web.Exposure;
 import io.lazuli.spec.web.GatewayDemand;
 import io.lazuli.spec.web.RelayAccess;
+import io.lazuli.spec.web.SitePassword;
 import io.lazuli.spec.web.TrafficState;
 import io.lazuli.spec.web.WebCatalog;
 import io.lazuli.spec.web.WebInstance;
@@ -94,6 +95,7 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(2701, GatewayPolicy.class)
                 .message(2702, RequestLimits.class)
                 .message(2703, TrafficState.class)
+                .message(2704, SitePassword.class)
                 .message(2710, PageFile.class)
                 .message(2720, Durability.class)
                 .message(2721, AnswerGate.class)

@@ -15,6 +15,7 @@ public record RoleFeature(int level, String atDeploy, String atUpload) {
     public static final RoleFeature SECRETS =
             several(FormatLevel.TEAMS, "secrets and settings for a whole deployment").atUpload("");
     public static final RoleFeature BUILDS = several(FormatLevel.BUILDS, "Heroku's rules and the key build");
+    public static final RoleFeature PASSWORD = one(FormatLevel.RECIPES, "a password before a site").atUpload("");
     static final RoleFeature WEB_ROLES = unnamed(FormatLevel.WEB_ROLES);
     static final RoleFeature ROLE_STATE = unnamed(FormatLevel.ROLE_STATE);
     static final RoleFeature WORKFLOWS = several(FormatLevel.WORKFLOWS, "roles of kind workflow").atUpload("");

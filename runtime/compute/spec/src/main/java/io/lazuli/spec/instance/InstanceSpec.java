@@ -21,7 +21,7 @@ import java.util.Map;
  * @param roleGeneration the same for all instances of a role that have the same code and settings; 0 until an update
  * @param secrets further settings by their keys, whose values are secrets
  * @param tenure changes when the deployment's name is freed for another owner, and then grows; 0 if it never was
- * @param roleSecret whether a role of its deployment has a sign-in, which its calls must pass
+ * @param roleSecret whether its deployment has a sign-in or a password, which its calls must pass
  */
 public record InstanceSpec(
         InstanceKey key, long generation, String packageDigest, RoleKind kind, String roleClass, Isolation isolation,

@@ -8,6 +8,8 @@ import io.lazuli.spec.role.SignInRule;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -26,11 +28,12 @@ import java.util.stream.Stream;
  * @param gapMillis how long an instance may take to stop and start again, if it must end before its successor starts. Gateways
  *     hold requests meanwhile. It is 0 for other roles, and while no instance is expected
  * @param policy during an update that of the version before it
+ * @param password the same for all roles of the deployment, live and staged
  */
 public record WebRoleInfo(
         String deployment, String role, List<Route> routes, String problem, boolean staged, List<Long> roleGenerations,
         boolean entities, List<String> commands, boolean onDemand, SignInRule signIn, Exposure exposure, long gapMillis,
-        GatewayPolicy policy, TrafficState traffic) {
+        GatewayPolicy policy, TrafficState traffic, Optional<SitePassword> password) {
 
     public static final String LOCAL_DOMAIN = "localhost";
 
@@ -45,6 +48,7 @@ public record WebRoleInfo(
         // Older nodes send none.
         policy = policy == null ? GatewayPolicy.NONE : policy;
         traffic = TrafficState.orLive(traffic);
+        password = Objects.requireNonNullElse(password, Optional.empty());
     }
 
     public WebRoleInfo(String deployment, String role, List<Route> routes, String problem) {
@@ -60,27 +64,32 @@ public record WebRoleInfo(
             String deployment, String role, List<Route> routes, String problem, boolean staged, List<Long> roleGenerations,
             boolean entities, List<String> commands) {
         this(deployment, role, routes, problem, staged, roleGenerations, entities, commands, false, SignInRule.OFF,
-                Exposure.SHARED, 0, GatewayPolicy.NONE, TrafficState.LIVE);
+                Exposure.SHARED, 0, GatewayPolicy.NONE, TrafficState.LIVE, Optional.empty());
     }
 
     public WebRoleInfo withExposure(Exposure other) {
         return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, commands, onDemand,
-                signIn, other, gapMillis, policy, traffic);
+                signIn, other, gapMillis, policy, traffic, password);
     }
 
     public WebRoleInfo withPolicy(GatewayPolicy other) {
         return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, commands, onDemand,
-                signIn, exposure, gapMillis, other, traffic);
+                signIn, exposure, gapMillis, other, traffic, password);
     }
 
     public WebRoleInfo withTraffic(TrafficState other) {
         return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, commands, onDemand,
-                signIn, exposure, gapMillis, policy, other);
+                signIn, exposure, gapMillis, policy, other, password);
+    }
+
+    public WebRoleInfo withPassword(Optional<SitePassword> other) {
+        return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, commands, onDemand,
+                signIn, exposure, gapMillis, policy, traffic, other);
     }
 
     public WebRoleInfo withOutlook(String otherProblem, long otherGapMillis) {
         return new WebRoleInfo(deployment, role, routes, otherProblem, staged, roleGenerations, entities, commands, onDemand,
-                signIn, exposure, otherGapMillis, policy, traffic);
+                signIn, exposure, otherGapMillis, policy, traffic, password);
     }
 
     /** Whether gateways hold its requests while it has no Ready instance. */
@@ -90,25 +99,25 @@ public record WebRoleInfo(
 
     public WebRoleInfo withSignIn(SignInRule rule) {
         return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, commands, onDemand,
-                rule, exposure, gapMillis, policy, traffic);
+                rule, exposure, gapMillis, policy, traffic, password);
     }
 
     /** The same role, with or without a rule that sets its count. */
     public WebRoleInfo withOnDemand(boolean ruled) {
         return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, commands, ruled,
-                signIn, exposure, gapMillis, policy, traffic);
+                signIn, exposure, gapMillis, policy, traffic, password);
     }
 
     /** The same role as a part of the staged version, which is never on demand. */
     public WebRoleInfo asStaged() {
         return new WebRoleInfo(deployment, role, routes, problem, true, roleGenerations, entities, List.of(), false,
-                signIn, exposure, gapMillis, policy, traffic);
+                signIn, exposure, gapMillis, policy, traffic, password);
     }
 
     /** The same role, of whose commands a gateway passes none on by itself. */
     public WebRoleInfo withoutCommands() {
         return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, List.of(), onDemand,
-                signIn, exposure, gapMillis, policy, traffic);
+                signIn, exposure, gapMillis, policy, traffic, password);
     }
 
     /** Its endpoints, each as a role of its name. They tell only names and routes, because this role serves their requests. */
