@@ -200,11 +200,16 @@ public final class SourceFolder implements Closeable {
         return file.isPresent() ? Optional.of(Tree.text(path, file.get())) : Optional.empty();
     }
 
-    /** Finds it whatever is ignored; in an archive only at the top. */
+    /** Whether {@link #selectFor} would find it. */
+    public boolean hasFile(String path) throws IOException, PackingException {
+        return file(path).isPresent();
+    }
+
+    /** On a disk and at the top of an archive it is found whatever is ignored. */
     private Optional<Item.File> file(String path) throws IOException, PackingException {
         Optional<Path> onDisk = disk.map(folder -> folder.resolve(path)).filter(Files::exists);
         Item item = onDisk.isPresent() ? DiskFolder.itemAt(onDisk.get()) : top.listing().list().get(path);
-        return item instanceof Item.File file ? Optional.of(file) : outline().file(path);
+        return item instanceof Item.File file ? Optional.of(file) : alongLinks(List.of(path)).file(path);
     }
 
     /** Empty without git, and for a folder of which no repository tracks anything. */

@@ -70,7 +70,7 @@ record ClusterRestoreService(FabricActors actors, FabricSettings settings, Packa
                 .thenCompose(checked -> !saved.isUnreleased() ? CompletableFuture.completedStage(checked)
                         : actors.reached(FormatLevel.ATTRIBUTES, "versions whose jobs have failed").thenApply(level -> checked))
                 .thenCompose(checked -> !saved.usesBuilds() ? CompletableFuture.completedStage(checked)
-                        : actors.reached(FormatLevel.BUILDS, DeploymentBuilds.FEATURE).thenApply(level -> checked));
+                        : DeploymentBuilds.requireLevel(actors, saved.buildOptions().asEdit()).thenApply(level -> checked));
     }
 
     private CompletionStage<ControllerReply.Registered> register(String name, DeployablePackage checked) {

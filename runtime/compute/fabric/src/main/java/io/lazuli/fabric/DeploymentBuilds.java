@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 record DeploymentBuilds(FabricActors actors, SecretValues secrets) {
 
     static final String FEATURE = "builds and Heroku's rules, which need format level " + FormatLevel.BUILDS;
+    private static final String NAMED_DOCKERFILE = "a named Dockerfile, which needs format level " + FormatLevel.RECIPES;
 
     /** An existing deployment gets its ledger now, so that only a choice of other code outdates the build. */
     CompletionStage<BuildInputs> open(DeploymentState found, Change change) {
@@ -64,9 +65,14 @@ record DeploymentBuilds(FabricActors actors, SecretValues secrets) {
             throw new FabricException(refused.code(), refused.message());
         });
         Set<String> known = BuildLedger.of(state).options().variables().keySet();
-        return actors.reached(FormatLevel.BUILDS, FEATURE).thenCompose(level -> pinned(state, build.edit().variables()))
+        return requireLevel(actors, build.edit()).thenCompose(level -> pinned(state, build.edit().variables()))
                 .thenApply(exist -> build.edit().unset().stream().filter(key -> !known.contains(key))
                         .map(key -> "'" + key + "' was not set for builds; these were: " + new TreeSet<>(known)).toList());
+    }
+
+    static CompletionStage<?> requireLevel(FabricActors actors, BuildOptions.Edit edit) {
+        return edit.namesDockerfile() ? actors.reached(FormatLevel.RECIPES, NAMED_DOCKERFILE)
+                : actors.reached(FormatLevel.BUILDS, FEATURE);
     }
 
     /** Makes no version, so it also works during an update. */

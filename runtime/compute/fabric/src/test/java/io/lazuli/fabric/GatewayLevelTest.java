@@ -48,6 +48,12 @@ class GatewayLevelTest {
                 restores.check("shop", saved(digest, Overrides.ofKeys(Map.of("web", Map.of("rate-limit", "9/s"))), false)));
     }
 
+    @Test
+    void aNamedDockerfileWaitsForAllNodes() {
+        assertWaits("a named Dockerfile", DeploymentBuilds.requireLevel(actors,
+                new BuildOptions(true, "", false, Map.of(), "docker/prod").asEdit()));
+    }
+
     private static SavedDeployment saved(String digest, Overrides overrides, boolean maintenance) {
         HistoryEntry version = new HistoryEntry(
                 1, HistoryEntry.Cause.DEPLOY, digest, overrides, List.of("id"), 0, HistoryEntry.Outcome.SUCCEEDED, "");

@@ -10,12 +10,18 @@ import java.util.List;
  * @param settings each {@code KEY=VALUE}, or {@code KEY} for the setting or secret that the roles have
  * @param secrets each {@code KEY=name of a secret}
  * @param unset keys that builds no longer get
+ * @param dockerfile an empty one takes the earlier one back. It and the command replace each other
  */
 public record BuildConfigChange(
         @Omittable Boolean build, @Omittable String command, @Omittable Boolean heroku, List<String> settings,
-        List<String> secrets, List<String> unset) {
+        List<String> secrets, List<String> unset, @Omittable String dockerfile) {
 
     public static final BuildConfigChange NONE = new BuildConfigChange(null, null, null, List.of(), List.of(), List.of());
+
+    public BuildConfigChange(
+            Boolean build, String command, Boolean heroku, List<String> settings, List<String> secrets, List<String> unset) {
+        this(build, command, heroku, settings, secrets, unset, null);
+    }
 
     @Override
     public String toString() {

@@ -48,6 +48,9 @@ public final class BuildText {
         if (config.command() != null) {
             table.row("--build-command", config.command());
         }
+        if (config.dockerfile() != null) {
+            table.row("--dockerfile", config.dockerfile());
+        }
         if (config.heroku()) {
             table.row("--heroku");
         }

@@ -3,11 +3,14 @@ package io.lazuli.cli.deployment;
 import io.lazuli.api.fabric.BuildConfig;
 import io.lazuli.api.fabric.BuildConfigChange;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Console;
 import io.lazuli.packing.ProcfileRules;
+import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -24,6 +27,10 @@ public final class BuildFlags {
     @Option(names = "--build-command", paramLabel = "COMMAND",
             description = "Build with this shell command instead of a Dockerfile or a recipe. An empty one takes that back.")
     private String command;
+
+    @Option(names = "--dockerfile", paramLabel = "PATH",
+            description = "Build with this file of the folder, such as docker/Dockerfile.prod. An empty one takes that back.")
+    private String dockerfile;
 
     @Option(names = "--build-set", paramLabel = "KEY[=VALUE]",
             description = "A variable for builds; without a value, the roles' setting or secret of that key; may be repeated.")
@@ -50,7 +57,10 @@ public final class BuildFlags {
     public void check() {
         if (noBuild && (asksForBuild() || noCache)) {
             throw new CliException("give either --no-build or "
-                    + (build ? "--build" : noCache ? "--no-cache" : "--build-command"));
+                    + (build ? "--build" : noCache ? "--no-cache" : namesDockerfile() ? "--dockerfile" : "--build-command"));
+        }
+        if (namesCommand() && namesDockerfile()) {
+            throw new CliException("give either --build-command or --dockerfile");
         }
         if (heroku && noHeroku) {
             throw new CliException("give either --heroku or --no-heroku");
@@ -61,7 +71,15 @@ public final class BuildFlags {
     }
 
     public boolean asksForBuild() {
-        return build || command(BuildConfig.NONE).isPresent();
+        return build || namesCommand() || namesDockerfile();
+    }
+
+    private boolean namesCommand() {
+        return command != null && !command.isBlank();
+    }
+
+    boolean namesDockerfile() {
+        return dockerfile != null && !dockerfile.isBlank();
     }
 
     public boolean declinesBuild() {
@@ -86,7 +104,24 @@ public final class BuildFlags {
     }
 
     Optional<String> command(BuildConfig remembered) {
-        return Optional.ofNullable(command == null ? remembered.command() : command).filter(text -> !text.isBlank());
+        return Optional.ofNullable(command == null ? remembered.command() : command)
+                .filter(text -> !text.isBlank() && !namesDockerfile());
+    }
+
+    /** The path from the folder. It and the {@link #command} replace each other. */
+    Optional<String> dockerfile(BuildConfig remembered) {
+        return Optional.ofNullable(dockerfile == null ? remembered.dockerfile() : dockerfile)
+                .filter(text -> !text.isBlank() && !namesCommand()).map(BuildFlags::inFolder);
+    }
+
+    private static String inFolder(String given) {
+        String path = Stream.of(given.replace(File.separatorChar, '/').split("/", -1)).filter(name -> !name.equals("."))
+                .collect(Collectors.joining("/"));
+        if (!BuildConfig.staysInFolder(path)) {
+            throw new CliException("--dockerfile takes the path of a file from the folder that you deploy, without '..', such as "
+                    + "docker/Dockerfile.prod, not '" + Console.plain(given) + "'");
+        }
+        return path;
     }
 
     ProcfileRules rules(BuildConfig remembered) {
@@ -96,7 +131,8 @@ public final class BuildFlags {
     /** A build without a flag is remembered too. Otherwise a local 'npm install' would change what the Procfile means. */
     BuildConfigChange change(boolean buildsFolder) {
         return new BuildConfigChange(buildsFolder || noBuild ? buildsFolder : null, command == null ? null : command.strip(),
-                heroku || noHeroku ? heroku : null, settings, secrets, unset);
+                heroku || noHeroku ? heroku : null, settings, secrets, unset,
+                dockerfile == null ? null : dockerfile(BuildConfig.NONE).orElse(""));
     }
 
     /** The same options, for another command. */
@@ -105,7 +141,8 @@ public final class BuildFlags {
         Map.of("--build", build, "--no-build", noBuild, "--no-cache", noCache, "--heroku", heroku, "--no-heroku", noHeroku)
                 .entrySet().stream().filter(Map.Entry::getValue).forEach(flag -> words.add(flag.getKey()));
         Map.of("--build-command", Stream.ofNullable(command).toList(), "--build-set", settings, "--build-secret", secrets,
-                "--build-unset", unset).forEach((flag, values) -> values.forEach(value -> words.add(flag + "=" + value)));
+                "--build-unset", unset, "--dockerfile", Stream.ofNullable(dockerfile).toList())
+                .forEach((flag, values) -> values.forEach(value -> words.add(flag + "=" + value)));
         return words;
     }
 }

@@ -9,6 +9,7 @@ import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Patience;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.FormatLevel;
 import java.net.HttpURLConnection;
 import java.util.function.Function;
 
@@ -36,6 +37,13 @@ public final class BuildSupport {
     void require() {
         if (!isSupported()) {
             throw new CliException("the cloud's version of Lazuli knows neither builds nor --heroku; upgrade all nodes first");
+        }
+    }
+
+    /** A node of an earlier release would build the file once, and forget it. */
+    void requireNamedDockerfiles() {
+        if (!ask(admin -> CloudLevel.hasReached(admin, FormatLevel.RECIPES), false, true)) {
+            throw CloudLevel.tooLow(FormatLevel.RECIPES, "--dockerfile");
         }
     }
 

@@ -1,7 +1,5 @@
 package io.lazuli.cli.deployment;
 
-import static io.lazuli.cli.admin.Patience.ifReachable;
-
 import io.lazuli.api.image.ImageApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.Lookup;
@@ -13,8 +11,7 @@ final class CloudLevel {
     private CloudLevel() {}
 
     static boolean hasReached(AdminClient admin, int level) {
-        return Lookup.ifSupported(() -> ifReachable(() -> admin.call(ImageApi.SUPPORT))).map(ImageApi.Support::formatLevel)
-                .orElse(0) >= level;
+        return Lookup.ifSupported(() -> admin.call(ImageApi.SUPPORT)).map(ImageApi.Support::formatLevel).orElse(0) >= level;
     }
 
     static CliException tooLow(int level, String feature) {

@@ -1,5 +1,6 @@
 package io.lazuli.cli.deployment;
 
+import static io.lazuli.cli.admin.Patience.ifReachable;
 import static io.lazuli.cli.admin.Patience.patiently;
 
 import io.lazuli.api.fabric.ConfigApi;
@@ -47,7 +48,7 @@ final class PasswordOptions {
         if (Stream.of(generated, secret != null, off).filter(given -> given).count() > 1) {
             throw new CliException("give only one of --basic-auth, --basic-auth-secret and --no-basic-auth");
         }
-        if (!isEmpty() && !CloudLevel.hasReached(admin.get(), FormatLevel.RECIPES)) {
+        if (!isEmpty() && !ifReachable(() -> CloudLevel.hasReached(admin.get(), FormatLevel.RECIPES))) {
             throw CloudLevel.tooLow(FormatLevel.RECIPES, "a password before a site");
         }
     }

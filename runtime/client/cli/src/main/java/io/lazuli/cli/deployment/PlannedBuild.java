@@ -5,6 +5,7 @@ import io.lazuli.api.fabric.BuildConfigChange;
 import io.lazuli.cli.build.BuildClient;
 import io.lazuli.cli.build.BuildText;
 import io.lazuli.cli.deployment.ImageApplication.DefaultName;
+import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.kernel.files.FileDigest;
 import io.lazuli.packing.Packed;
@@ -41,14 +42,21 @@ record PlannedBuild(SourceRequest request, DefaultName target, String method, So
         this(request, target, method, source, dockerfiles, commit, setup, Optional.empty());
     }
 
-    /** A command goes before a Dockerfile, and that before a recipe. It refuses what no node could build. */
-    static PlannedBuild ofFolder(SourceRequest request, DefaultName target, SourceFolder folder, Optional<String> command)
-            throws IOException, PackingException {
+    /** The order is: a named Dockerfile, a command, the folder's Dockerfile, a recipe. It refuses what no node could build. */
+    static PlannedBuild ofFolder(SourceRequest request, DefaultName target, SourceFolder folder, Optional<String> command,
+            Optional<String> named) throws IOException, PackingException {
         Tree outline = folder.outline();
         Optional<SetupConf> setup = folder.resource(SetupConf.PATH).map(SetupConf::parse);
-        if (command.isEmpty() && Recipes.configuredCommand(outline).isEmpty() && outline.isFile(SourceFolder.DOCKERFILE)) {
-            SourceFolder.Selected context = folder.selectFor(SourceFolder.DOCKERFILE);
-            return new PlannedBuild(request, target, SourceFolder.DOCKERFILE, context, List.of(new BuildApi.Dockerfile(
+        if (named.isPresent() && !folder.hasFile(named.get())) {
+            throw new CliException("'" + request.label() + "' has no file " + named.get()
+                    + (request.buildFlags().namesDockerfile() ? "; the path of --dockerfile begins there"
+                    : ", which " + target.name() + " keeps as its --dockerfile; name another, or give --dockerfile ''"));
+        }
+        if (named.isPresent() || (command.isEmpty() && Recipes.configuredCommand(outline).isEmpty()
+                && outline.isFile(SourceFolder.DOCKERFILE))) {
+            String dockerfile = named.orElse(SourceFolder.DOCKERFILE);
+            SourceFolder.Selected context = folder.selectFor(dockerfile);
+            return new PlannedBuild(request, target, dockerfile, context, List.of(new BuildApi.Dockerfile(
                     DockerfileApplication.IMAGE, ".", context.dockerfile().orElseThrow(), "", Map.of())), folder.commit(), setup);
         }
         SourceFolder.Selected source = folder.select();

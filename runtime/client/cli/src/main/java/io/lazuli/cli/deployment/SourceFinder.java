@@ -74,6 +74,7 @@ final class SourceFinder implements AutoCloseable {
         if (application instanceof ComposeApplication compose) {
             source = compose.builds().isEmpty() ? images : new ImageBuild(PlannedBuild.ofCompose(request, compose), images);
             refuseFolderFlags(flags.command(BuildConfig.NONE).isPresent(), "--build-command");
+            refuseFolderFlags(flags.namesDockerfile(), "--dockerfile");
         } else {
             if (application instanceof ImageFolder folder && !flags.declinesBuild()) {
                 folder.refuseBuildCommand();
@@ -85,11 +86,9 @@ final class SourceFinder implements AutoCloseable {
     }
 
     private DeploySource ofFolder(SourceFolder folder) throws IOException, PackingException {
-        if (!folder.outline().isFile(SourceFolder.DOCKERFILE)) {
-            refuseImageFlags();
-        }
         Optional<DefaultName> target = request.name() == null ? defaultName(folder) : request.givenName();
         BuildConfig remembered = target.map(known -> remembered(folder, known.name())).orElse(BuildConfig.NONE);
+        refuseImageFlagsWithoutDockerfile(folder, remembered);
         BuildNeed need = flags.declinesBuild() ? BuildNeed.NONE
                 : flags.asksForBuild() || remembered.build() ? BuildNeed.REQUIRED : Recipes.needOf(folder);
         if (need == BuildNeed.REQUIRED && (remembered.build() || cloud.isSupported())) {
@@ -124,6 +123,7 @@ final class SourceFinder implements AutoCloseable {
         try {
             return cloud.remembered(deployment);
         } catch (CliException unreachable) {
+            refuseImageFlagsWithoutDockerfile(folder, BuildConfig.NONE);
             if (flags.declinesBuild()
                     || (!flags.asksForBuild()
                             && LocalPackage.packing(label, () -> Recipes.needOf(folder)) != BuildNeed.REQUIRED)) {
@@ -143,7 +143,8 @@ final class SourceFinder implements AutoCloseable {
         if (flags.declinesHeroku()) {
             console.note("lazuli: warning: a folder that is built has Heroku's rules in spite of --no-heroku");
         }
-        PlannedBuild plan = PlannedBuild.ofFolder(request, target, folder, flags.command(remembered));
+        PlannedBuild plan = PlannedBuild.ofFolder(request, target, folder, flags.command(remembered),
+                flags.dockerfile(remembered));
         if (plan.dockerfiles().isEmpty()) {
             refuseImageFlags();
             return new FolderBuild(plan, folder);
@@ -154,6 +155,13 @@ final class SourceFinder implements AutoCloseable {
     private DeploySource asItIs(ProcfileRules rules) {
         acceptBuildFlags(false, false);
         return new LocalSource(request, closeLater(LocalPackage.open(label, rules, console, !cloud.hasFoundDeployment())));
+    }
+
+    private void refuseImageFlagsWithoutDockerfile(SourceFolder folder, BuildConfig remembered) {
+        if (flags.dockerfile(remembered).isEmpty()
+                && !LocalPackage.packing(label, () -> folder.outline().isFile(SourceFolder.DOCKERFILE))) {
+            refuseImageFlags();
+        }
     }
 
     private void refuseImageFlags() {
@@ -177,6 +185,9 @@ final class SourceFinder implements AutoCloseable {
         }
         if (builds || flags.needsSupport()) {
             cloud.require();
+        }
+        if (flags.namesDockerfile()) {
+            cloud.requireNamedDockerfiles();
         }
         BuildConfigChange wanted = flags.change(buildsFolder);
         change = wanted.equals(BuildConfigChange.NONE) || cloud.isSupported() ? wanted : BuildConfigChange.NONE;

@@ -57,8 +57,8 @@ final class SourceMistakes {
         String name = file.getFileName().toString();
         String command = "'lazuli deploy " + Objects.toString(file.getParent(), ".");
         if (name.matches("(?i).*(docker|container)file.*")) {
-            throw new CliException("a Dockerfile is deployed with its folder: write " + command + " --build'"
-                    + (name.equals(SourceFolder.DOCKERFILE) ? "" : ", after renaming " + name + " to Dockerfile"));
+            throw new CliException("a Dockerfile is deployed with its folder: write " + command
+                    + (name.equals(SourceFolder.DOCKERFILE) ? " --build'" : " --dockerfile " + name + "'"));
         }
         throw new CliException("'" + named + "' is no jar, WAR, zip, tar.gz or compose file; to deploy the folder that it is in, "
                 + "write " + command + "'");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.cli.StubAdmin;
 import io.lazuli.cli.Terminal;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.FileDigest;
 import io.lazuli.packing.SourceFolder;
 import java.io.IOException;
@@ -110,6 +111,54 @@ class DeployBuildTest {
         assertHas("# Set by hand: worker.command=[\"a\"]", deploy("--dry-run --kind worker -- a"));
         write("service.conf", "roles.mail { kind = worker, command = [a] }");
         assertHas("roles.mail.image = \"lazuli.invalid/dockerfile\"", deploy("--dry-run --build"));
+    }
+
+    private void writeNamedDockerfile() throws IOException {
+        cloud.answers("GET /images/support", 200, "{\"architectures\":[],\"formatLevel\":" + FormatLevel.RECIPES + "}");
+        Files.createDirectory(shop.resolve("docker"));
+        write("docker/Dockerfile.prod", "FROM scratch");
+    }
+
+    @Test
+    void aNamedDockerfileImpliesABuildAndIsRememberedUntilSomethingReplacesIt() throws IOException {
+        writeNamedDockerfile();
+        String named = WOULD_BUILD + " (docker/Dockerfile.prod)";
+        assertHas(named, deploy("--dry-run --dockerfile ./docker/Dockerfile.prod"));
+        cloud.answers("GET /deployments/shop/config", 200, "{\"build\":{\"build\":true,\"command\":\"make\"}}");
+        assertHas(named, deploy("--dry-run --dockerfile docker/Dockerfile.prod"));
+
+        cloud.answers("GET /deployments/shop/config", 200,
+                "{\"build\":{\"build\":true,\"dockerfile\":\"docker/Dockerfile.prod\"}}");
+        assertHas("port = 81", deploy("--dry-run --port 81"));
+        write("Dockerfile", "FROM scratch");
+        assertHas(named, deploy("--dry-run"));
+        assertHas(WOULD_BUILD + " (Dockerfile)", deploy("--dry-run --dockerfile="));
+        assertHas(WOULD_BUILD + " (build command)", deploy("--dry-run --build-command make"));
+        Files.delete(shop.resolve("docker/Dockerfile.prod"));
+        assertHas("which shop keeps as its --dockerfile", deploy("--dry-run"));
+    }
+
+    @Test
+    void aNamedDockerfileIsRefusedWithItsReason() throws IOException {
+        writeNamedDockerfile();
+        assertHas("has no file docker/none", deploy("--dockerfile docker/none"));
+        assertHas("has no file docker;", deploy("--dockerfile docker"));
+        assertHas("without '..'", deploy("--dockerfile ../shop/docker/Dockerfile.prod"));
+        assertHas("without '..'", deploy("--dockerfile " + shop.resolve("docker/Dockerfile.prod")));
+        assertHas("either --no-build or --dockerfile", deploy("--dockerfile a --no-build"));
+        assertHas("either --build-command or --dockerfile", deploy("--dockerfile a --build-command make"));
+        cloud.answers("GET /deployments/shop/config", 200, "{\"build\":{\"build\":true,\"dockerfile\":\"../other\"}}");
+        assertHas("without '..'", deploy(""));
+    }
+
+    @Test
+    void aCloudBelowTheirLevelGetsNeitherADockerfileNorAPassword() throws IOException {
+        writeNamedDockerfile();
+        write("index.html", "");
+        cloud.answers("GET /images/support", 200, "{\"architectures\":[],\"formatLevel\":" + FormatLevel.COMPOSE + "}");
+        assertHas("--dockerfile needs format level", deploy("--dockerfile docker/Dockerfile.prod"));
+        assertHas("a password before a site needs format level", deploy("--basic-auth"));
+        assertTrue(cloud.requests().stream().allMatch(request -> request.startsWith("GET ")));
     }
 
     @Test

@@ -32,7 +32,8 @@ class SourceMistakesTest {
     @Test
     void oneFileOfAnApplicationLeadsToItsFolder() throws IOException {
         assertTrue(refusalOf("Dockerfile").endsWith("write 'lazuli deploy " + folder + " --build'"));
-        assertTrue(refusalOf("Dockerfile.prod").endsWith("after renaming Dockerfile.prod to Dockerfile"));
+        assertTrue(refusalOf("Dockerfile.prod")
+                .endsWith("write 'lazuli deploy " + folder + " --dockerfile Dockerfile.prod'"));
         assertTrue(refusalOf("package.json").endsWith("write 'lazuli deploy " + folder + "'"));
     }
 

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -12,8 +13,9 @@ import java.util.stream.Stream;
  *
  * @param command replaces the recipe, unless it is empty
  * @param variables what builds get, by name
+ * @param dockerfile the path of the one to build, unless it is empty. There is no command then
  */
-public record BuildOptions(boolean build, String command, boolean heroku, Map<String, Variable> variables) {
+public record BuildOptions(boolean build, String command, boolean heroku, Map<String, Variable> variables, String dockerfile) {
 
     public static final BuildOptions NONE = new BuildOptions(false, "", false, Map.of());
 
@@ -40,26 +42,52 @@ public record BuildOptions(boolean build, String command, boolean heroku, Map<St
     /** What is absent stays as it is. */
     public record Edit(
             Optional<Boolean> build, Optional<String> command, Optional<Boolean> heroku, Map<String, Variable> variables,
-            List<String> unset) {
+            List<String> unset, Optional<String> dockerfile) {
 
         public static final Edit NONE = new Edit(Optional.empty(), Optional.empty(), Optional.empty(), Map.of(), List.of());
+
+        public Edit {
+            // Older nodes send none.
+            dockerfile = Objects.requireNonNullElse(dockerfile, Optional.empty());
+        }
+
+        public Edit(Optional<Boolean> build, Optional<String> command, Optional<Boolean> heroku, Map<String, Variable> variables,
+                List<String> unset) {
+            this(build, command, heroku, variables, unset, Optional.empty());
+        }
+
+        public boolean namesCommand() {
+            return !command.orElse("").isEmpty();
+        }
+
+        public boolean namesDockerfile() {
+            return !dockerfile.orElse("").isEmpty();
+        }
     }
 
     public BuildOptions {
         variables = Map.copyOf(variables);
+        // Older nodes send none.
+        dockerfile = Objects.requireNonNullElse(dockerfile, "");
+    }
+
+    public BuildOptions(boolean build, String command, boolean heroku, Map<String, Variable> variables) {
+        this(build, command, heroku, variables, "");
     }
 
     public BuildOptions after(Edit edit) {
         Map<String, Variable> next = new HashMap<>(variables);
         edit.unset().forEach(next::remove);
         next.putAll(edit.variables());
-        return new BuildOptions(edit.build().orElse(build), edit.command().orElse(command), edit.heroku().orElse(heroku), next);
+        return new BuildOptions(edit.build().orElse(build), edit.namesDockerfile() ? "" : edit.command().orElse(command),
+                edit.heroku().orElse(heroku), next, edit.namesCommand() ? "" : edit.dockerfile().orElse(dockerfile));
     }
 
     /** What makes these of {@link #NONE}. */
     public Edit asEdit() {
         return equals(NONE) ? Edit.NONE
-                : new Edit(Optional.of(build), Optional.of(command), Optional.of(heroku), variables, List.of());
+                : new Edit(Optional.of(build), Optional.of(command), Optional.of(heroku), variables, List.of(),
+                        Optional.of(dockerfile));
     }
 
     public List<String> secretNames() {

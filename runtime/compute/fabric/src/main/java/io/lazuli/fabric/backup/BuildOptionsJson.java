@@ -26,6 +26,9 @@ final class BuildOptionsJson {
         }
         ObjectNode json = properties.putObject(FIELD).put("build", options.build()).put("command", options.command())
                 .put("heroku", options.heroku());
+        if (!options.dockerfile().isEmpty()) {
+            json.put("dockerfile", options.dockerfile());
+        }
         new TreeMap<>(options.variables()).forEach((key, variable) -> {
             json.withArrayProperty("keys").add(key);
             if (variable.source() == Source.SECRET) {
@@ -45,7 +48,8 @@ final class BuildOptionsJson {
         add(variables, json.path("values"), Source.VALUE);
         add(variables, item.secrets().path(FIELD), Source.VALUE);
         return new BuildOptions(
-                json.path("build").asBoolean(), json.path("command").asText(), json.path("heroku").asBoolean(), variables);
+                json.path("build").asBoolean(), json.path("command").asText(), json.path("heroku").asBoolean(), variables,
+                json.path("dockerfile").asText());
     }
 
     private static void add(Map<String, Variable> variables, JsonNode texts, Source source) {

@@ -33,6 +33,9 @@ final class BuildFormat {
         ObjectNode variables = parent.putObject("builds").put("highestBuild", ledger.highestBuild())
                 .put("fenceRevision", ledger.fenceRevision()).put("build", options.build()).put("command", options.command())
                 .put("heroku", options.heroku()).putObject("variables");
+        if (!options.dockerfile().isEmpty()) {
+            parent.withObjectProperty("builds").put("dockerfile", options.dockerfile());
+        }
         new TreeMap<>(options.variables()).forEach((name, variable) ->
                 variables.putObject(name).put("source", variable.source().name()).put("text", variable.text()));
     }
@@ -46,7 +49,8 @@ final class BuildFormat {
         field(json, "variables").properties().forEach(variable -> variables.put(variable.getKey(), new BuildOptions.Variable(
                 BuildOptions.Source.valueOf(text(variable.getValue(), "source")), text(variable.getValue(), "text"))));
         BuildOptions options = new BuildOptions(
-                field(json, "build").asBoolean(), text(json, "command"), field(json, "heroku").asBoolean(), variables);
+                field(json, "build").asBoolean(), text(json, "command"), field(json, "heroku").asBoolean(), variables,
+                json.path("dockerfile").asText());
         return new BuildLedger(options, (int) number(json, "highestBuild"), number(json, "fenceRevision"));
     }
 

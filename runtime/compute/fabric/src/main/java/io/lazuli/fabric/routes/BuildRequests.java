@@ -59,9 +59,15 @@ public final class BuildRequests {
             }
             variables.put(key(parts[0]), new Variable(Source.SECRET, SecretApi.checkedName(parts[1])));
         }
-        return new BuildOptions.Edit(Optional.ofNullable(sent.build()),
+        BuildOptions.Edit edit = new BuildOptions.Edit(Optional.ofNullable(sent.build()),
                 Optional.ofNullable(sent.command()).map(line -> withoutNul(line).strip()), Optional.ofNullable(sent.heroku()),
-                variables, ChangeParameters.bounded(sent.unset()).stream().map(BuildRequests::key).toList());
+                variables, ChangeParameters.bounded(sent.unset()).stream().map(BuildRequests::key).toList(),
+                Optional.ofNullable(sent.dockerfile()));
+        if (edit.namesDockerfile() && (edit.namesCommand() || !BuildConfig.staysInFolder(sent.dockerfile()))) {
+            throw ApiException.invalid(edit.namesCommand() ? "builds have either a command or a Dockerfile"
+                    : "a Dockerfile is named by its path from the folder, without '.' and '..', as in docker/Dockerfile.prod");
+        }
+        return edit;
     }
 
     private static String key(String key) {
@@ -84,7 +90,7 @@ public final class BuildRequests {
         return options.equals(BuildOptions.NONE) ? null : new BuildConfig(
                 options.build(), options.command().isEmpty() ? null : options.command(), options.heroku(),
                 options.variables().keySet().stream().sorted().map(key -> setting(key, options.variables().get(key), masked))
-                        .toList());
+                        .toList(), options.dockerfile().isEmpty() ? null : options.dockerfile());
     }
 
     private static BuildConfig.BuildSetting setting(String key, Variable variable, boolean masked) {

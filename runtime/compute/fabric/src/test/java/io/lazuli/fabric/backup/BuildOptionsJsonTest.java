@@ -34,6 +34,17 @@ class BuildOptionsJsonTest {
     }
 
     @Test
+    void aBackupKeepsANamedDockerfileWhichHasReplacedTheCommand() {
+        BuildOptions named = saved.buildOptions().after(new BuildOptions.Edit(
+                Optional.empty(), Optional.empty(), Optional.empty(), Map.of(), List.of(), Optional.of("docker/prod")));
+        assertEquals(new BuildOptions(true, "", true, saved.buildOptions().variables(), "docker/prod"), named);
+        BuildOptionsJson.write(item.properties(), item.secrets(), named);
+        assertEquals(named, BuildOptions.NONE.after(BuildOptionsJson.read(item).asEdit()));
+        assertEquals(saved.buildOptions(), named.after(new BuildOptions.Edit(
+                Optional.empty(), Optional.of("make"), Optional.empty(), Map.of(), List.of())));
+    }
+
+    @Test
     void aValueThatWasLeftOutStaysMarked() {
         assertFalse(item.properties().toString().contains("hunter2"));
         item.secrets().removeAll();
