@@ -90,9 +90,7 @@ class PhpCloneIT {
     @Test
     @Needs({Prerequisite.POSTGRESQL, Prerequisite.NODE_JS})
     void laravelMigratesItsDatabaseAndKeepsItsKey() {
-        String flags = " --key databases=laravel --create-databases";
-        flags += " --set APP_KEY=base64:" + "A".repeat(43) + "=";
-        cloneAndDeploy("laravel", flags);
+        cloneAndDeploy("laravel", " --key databases=laravel --create-databases");
 
         assertEquals("true 200", get("laravel", "visit/first"));
         assertEquals("1 visits in pgsql, production\n 200", get("laravel", ""));
@@ -115,9 +113,7 @@ class PhpCloneIT {
     @Test
     @Tag("long")
     void symfonyRunsInProdWithoutALockFileOrAnHtaccess() {
-        String flags = "";
-        flags += " --set APP_SECRET=" + "0".repeat(64);
-        cloneAndDeploy("symfony", flags);
+        cloneAndDeploy("symfony", "");
 
         assertEquals("about of Symfony in prod with 64 200", get("symfony", "about"));
     }
