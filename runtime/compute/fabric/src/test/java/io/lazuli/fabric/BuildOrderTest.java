@@ -37,6 +37,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class BuildOrderTest {
@@ -114,6 +116,35 @@ class BuildOrderTest {
         change(Cause.DEPLOY, "c", BuildChange.NONE);
         assertEquals(List.of("c1", "c2", "c2", "c2", "c1", ""),
                 state.versions().history().stream().map(entry -> entry.origin().commit()).toList());
+    }
+
+    @Test
+    void eachCopyGetsTheCommitOfItsOwnCode() {
+        BuildChange first = open();
+        change(Cause.DEPLOY, "a", first);
+        assertEquals(Set.of("a c1"), commitsOfCopies());
+        change(Cause.STAGE, "b", open());
+        assertEquals(Set.of("a c1", "b c2"), commitsOfCopies());
+        ask(new DeploymentRequest.Swap("swap", 2, UpdatePolicy.DEFAULT));
+        finish();
+        assertEquals(Set.of("a c1", "b c2"), commitsOfCopies());
+        ask(new DeploymentRequest.StartRestart("restart", "", UpdatePolicy.DEFAULT));
+        finish();
+        assertEquals(Set.of("b c2"), commitsOfCopies());
+        change(Cause.ROLLBACK, "a", first);
+        assertEquals(Set.of("a c1"), commitsOfCopies());
+        List<HistoryEntry> history = state.versions().history();
+        change(Cause.DEPLOY, "c", BuildChange.NONE);
+        assertEquals(Set.of("c null"), commitsOfCopies());
+        state = DeploymentState.absent("shop");
+        ask(new DeploymentRequest.Restore("restore", ROLES, 0, history, List.of(), BuildChange.NONE, false));
+        ask(new DeploymentRequest.SetStopped(false));
+        assertEquals(Set.of("a c1"), commitsOfCopies());
+    }
+
+    private Set<String> commitsOfCopies() {
+        return state.desiredCopies().stream().map(DesiredCopy::spec)
+                .map(spec -> spec.packageDigest() + " " + spec.settings().get("LAZULI_COMMIT")).collect(Collectors.toSet());
     }
 
     @Test

@@ -72,6 +72,7 @@ record BuildWork(BuildCatalog catalog, BuildSources sources, StoredProjects proj
                         new BuildFailure("the secret '" + secret.name() + "' has no version " + secret.version()
                                 + " any more; deploy again"))));
         return new BuildJob(project.tenancy(), project.createdAtMillis(), build.deployment(), build.origin().baseline().tenure(),
-                build.number(), spec.settings(), values, MirrorAccess.of(Blocking.await(toolchains.mirrors())), spec.noCache());
+                build.number(), spec.settings(), values, MirrorAccess.of(Blocking.await(toolchains.mirrors())), spec.noCache(),
+                build.origin().commit());
     }
 }

@@ -10,6 +10,7 @@ import io.lazuli.packing.dockerfile.Dockerfile;
 import io.lazuli.packing.dockerfile.SourcePattern;
 import io.lazuli.packing.image.ImageException;
 import io.lazuli.spec.agent.ImageSupport;
+import io.lazuli.spec.conf.CommitVariables;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -52,13 +53,24 @@ record DockerTarget(
         Map<String, String> arguments = new HashMap<>(order.args());
         arguments.putAll(workspace.job().settings());
         try {
-            Dockerfile file = new Dockerfile(new String(Files.readAllBytes(path), StandardCharsets.UTF_8), order.stage(),
-                    arguments, ImageSupport.UNTRIED.architecture());
+            Dockerfile file = parse(new String(Files.readAllBytes(path), StandardCharsets.UTF_8), order.stage(), arguments,
+                    CommitVariables.of(workspace.job().commit()));
             StepVariables variables = new StepVariables(file, workspace.job().secrets(), workspace.mirrorVariables());
             return new DockerTarget(order, file, variables, new BuildContext(context), SOURCE + "/" + top.relativize(context));
         } catch (PackingException e) {
             throw refusal(order, e.getMessage());
         }
+    }
+
+    /** @param offered become arguments only if the file declares them, because a new value may cost buildah its cache */
+    private static Dockerfile parse(String text, String stage, Map<String, String> given, Map<String, String> offered)
+            throws PackingException {
+        String architecture = ImageSupport.UNTRIED.architecture();
+        Map<String, String> arguments = new HashMap<>(offered);
+        arguments.putAll(given);
+        Dockerfile withAll = new Dockerfile(text, stage, arguments, architecture);
+        return arguments.keySet().removeIf(name -> !given.containsKey(name) && !withAll.declares(name))
+                ? new Dockerfile(text, stage, arguments, architecture) : withAll;
     }
 
     BuildahScript translate(Map<String, BuildahInputs.LocalImage> images, Set<String> secrets, Buildah buildah, int memoryMib,

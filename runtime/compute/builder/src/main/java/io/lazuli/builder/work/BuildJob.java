@@ -10,14 +10,20 @@ import java.util.stream.Stream;
  * One build as its node needs it. It has the values of secrets, so it never leaves that node.
  *
  * @param freshCache whether it starts without what earlier builds have cached
+ * @param commit of the source; empty if it is not known
  */
 public record BuildJob(
         Tenancy tenancy, long projectCreatedAtMillis, String deployment, long tenure, long number, Map<String, String> settings,
-        Map<String, String> secrets, MirrorAccess mirrors, boolean freshCache) {
+        Map<String, String> secrets, MirrorAccess mirrors, boolean freshCache, String commit) {
 
     public BuildJob {
         settings = Map.copyOf(settings);
         secrets = Map.copyOf(secrets);
+    }
+
+    public BuildJob(Tenancy tenancy, long projectCreatedAtMillis, String deployment, long tenure, long number,
+            Map<String, String> settings, Map<String, String> secrets, MirrorAccess mirrors, boolean freshCache) {
+        this(tenancy, projectCreatedAtMillis, deployment, tenure, number, settings, secrets, mirrors, freshCache, "");
     }
 
     String cacheName() {

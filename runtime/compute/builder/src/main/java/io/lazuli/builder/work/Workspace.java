@@ -14,6 +14,7 @@ import io.lazuli.packing.SourceArchive;
 import io.lazuli.packing.input.ListingPool;
 import io.lazuli.packing.recipe.BuildPlan;
 import io.lazuli.packing.recipe.Recipes;
+import io.lazuli.spec.conf.CommitVariables;
 import io.lazuli.spec.conf.InvalidPackageException;
 import io.lazuli.spec.instance.InstanceKey;
 import java.io.IOException;
@@ -145,9 +146,10 @@ public final class Workspace {
         return job.mirrors().variables();
     }
 
-    /** Those of the mirrors, and the settings and secrets that are marked for builds. */
+    /** Those of the mirrors and the commit, and the settings and secrets that are marked for builds. */
     public Map<String, String> variables() {
         Map<String, String> variables = new TreeMap<>(mirrorVariables());
+        variables.putAll(CommitVariables.of(job.commit()));
         variables.putAll(job.settings());
         variables.putAll(job.secrets());
         return variables;

@@ -334,6 +334,21 @@ class DockerBuildTest {
     }
 
     @Test
+    void onlyADockerfileThatDeclaresTheCommitGetsItAndASettingGoesFirst() throws Exception {
+        String undeclared = FROM + "RUN echo \"[$SOURCE_VERSION]\" >seen\n";
+        node.commit = "1111111";
+        ImageLock.Entry first = node.build(undeclared);
+        node.commit = "2222222-dirty";
+        assertEquals(first.digest(), node.build(undeclared).digest(), node.log());
+        assertFiles(first, Map.of("seen", "0:0 []"));
+
+        String declared = FROM + "ARG SOURCE_VERSION LAZULI_COMMIT\nRUN echo $SOURCE_VERSION $LAZULI_COMMIT >seen\n";
+        assertFiles(node.build(declared), Map.of("seen", "0:0 2222222 2222222-dirty"));
+        node.settings.put("SOURCE_VERSION", "own");
+        assertFiles(node.build(declared), Map.of("seen", "0:0 own 2222222-dirty"));
+    }
+
+    @Test
     void aFailedBuildStoresNothingAndADamagedCacheHeals() throws Exception {
         assertHas(node.run("FROM images.invalid/absent"), "cannot pull images.invalid/absent:latest");
         assertHas(node.run(FROM + "RUN echo $((6 * 7)); exit 3"), "has failed");

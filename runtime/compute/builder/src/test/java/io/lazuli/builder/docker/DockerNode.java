@@ -40,6 +40,7 @@ final class DockerNode {
     final Map<String, String> secrets = new HashMap<>();
     /** A line of the log. */
     Optional<String> stopAt = Optional.empty();
+    String commit = "";
     MirrorAccess mirrors = MirrorAccess.NONE;
     List<BuildApi.Dockerfile> targets = List.of(new BuildApi.Dockerfile("web", ".", "Dockerfile", "", Map.of()));
 
@@ -58,7 +59,7 @@ final class DockerNode {
         DockerBuild build = new DockerBuild(images, images, images, new ImageStore.Sender(Caller.ADMIN, "default"), "login");
         CompletableFuture<Void> stop = new CompletableFuture<>();
         node.log.clear();
-        return node.executor.run(new BuildJob(Tenancy.DEFAULT, 1, "shop", 0, 1, settings, secrets, mirrors, false),
+        return node.executor.run(new BuildJob(Tenancy.DEFAULT, 1, "shop", 0, 1, settings, secrets, mirrors, false, commit),
                 node.source(files), line -> {
                     node.log.add(line);
                     stopAt.filter(line::equals).ifPresent(found -> stop.complete(null));

@@ -15,6 +15,7 @@ import io.lazuli.fabric.deployment.DeploymentEvent.Removed;
 import io.lazuli.fabric.deployment.DeploymentEvent.Scaled;
 import io.lazuli.fabric.deployment.DeploymentReply.Refused;
 import io.lazuli.kernel.wire.WireMessage;
+import io.lazuli.spec.conf.CommitVariables;
 import io.lazuli.spec.instance.InstanceKey;
 import io.lazuli.spec.instance.InstanceSpec;
 import io.lazuli.spec.instance.Tenancy;
@@ -434,15 +435,21 @@ public record DeploymentState(
         }
         Predicate<String> held = AutoCounts.heldRoles(this);
         return copies().stream().filter(copy -> !held.test(copy.spec().key().role()))
-                .map(copy -> new DesiredCopy(owned(copy.spec()), copy.version(), copy.use(), copy.watched(), copy.endedNodes(),
-                        versions.done().stream().filter(done -> done.is(copy.spec())).findAny()))
+                .map(copy -> new DesiredCopy(owned(copy.spec(), copy.version()), copy.version(), copy.use(), copy.watched(),
+                        copy.endedNodes(), versions.done().stream().filter(done -> done.is(copy.spec())).findAny()))
                 .toList();
     }
 
-    /** The instance or run, with what it has from its deployment. It may call the roles of any version. */
-    public InstanceSpec owned(InstanceSpec spec) {
+    /**
+     * The instance or run, with what it has from its deployment. It may call the roles of any version.
+     *
+     * @param version whose code it runs
+     */
+    public InstanceSpec owned(InstanceSpec spec, int version) {
         VolumeVersion used = spec.volumeVersion();
-        return spec.withTenancy(tenancy()).withTenure(tenure.number())
+        String commit = versions.originOf(version, spec.packageDigest()).commit();
+        return (commit.isEmpty() ? spec : spec.withDefault(CommitVariables.COMMIT, commit))
+                .withTenancy(tenancy()).withTenure(tenure.number())
                 .withVolumeVersion(new VolumeVersion(
                         used.number(), versions.dataOfVersion(used.number()), used.awaitsJobs(), used.awaitsRuns()))
                 .ofDeployment(createdAtMillis, allVersions().anyMatch(Version::needsRoleSecret));

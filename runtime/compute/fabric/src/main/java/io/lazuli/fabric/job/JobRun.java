@@ -90,8 +90,8 @@ public record JobRun(
         Start started = start.orElseThrow();
         // The words for an image are its command already.
         List<String> arguments = role.options().hasImage() ? List.of() : cause.arguments();
-        return new JobProtocol.Order(started.id(), started.runnerId(), view.deployment().owned(spec), arguments,
-                is(RunResult.State.STOPPING), isInteractive(),
+        return new JobProtocol.Order(started.id(), started.runnerId(), view.deployment().owned(spec, cause.version()),
+                arguments, is(RunResult.State.STOPPING), isInteractive(),
                 volumeOwner(view.name()).filter(owner -> !isMigration() && !isInteractive() && view.mayRun(owner))
                         .map(owner -> role.kind()));
     }

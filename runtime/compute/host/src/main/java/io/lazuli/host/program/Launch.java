@@ -10,6 +10,7 @@ import io.lazuli.host.packages.ServletContainer;
 import io.lazuli.kernel.config.Secrets;
 import io.lazuli.net.client.TrustFiles;
 import io.lazuli.packing.ProfileWrapper;
+import io.lazuli.spec.conf.CommitVariables;
 import io.lazuli.spec.conf.IdentityVariables;
 import io.lazuli.spec.conf.ProgramCommand;
 import io.lazuli.spec.conf.ProgramVariables;
@@ -142,6 +143,8 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
             Optional.ofNullable(environment.get("SSL_CERT_FILE")).ifPresent(roots -> environment.putIfAbsent(GRPC_ROOTS, roots));
         }
         environment.putIfAbsent(ProgramVariables.WORKFLOWS, code.place().workflows().connectionString());
+        // As a default it leaves a variable of that name in an image alone.
+        environment.putAll(CommitVariables.of(code.settings().getOrDefault(CommitVariables.COMMIT, "")));
     }
 
     /** The reserved variables that images get too. */

@@ -9,6 +9,7 @@ import io.lazuli.spec.role.SecretRef;
 import io.lazuli.spec.role.SignInRule;
 import io.lazuli.spec.role.VolumeMount;
 import io.lazuli.spec.role.VolumeOptions;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -74,6 +75,17 @@ public record InstanceSpec(
         return new InstanceSpec(key, generation, packageDigest, kind, roleClass, isolation, settings, stopTimeoutMillis, memoryMib,
                 options, roleGeneration, tenancy, others, tenure, deploymentCreatedAtMillis, roleSecret,
                 volumeVersion);
+    }
+
+    /** With one more setting, unless it has a setting or a secret of that name. */
+    public InstanceSpec withDefault(String name, String value) {
+        if (settings.containsKey(name) || secrets.containsKey(name)) {
+            return this;
+        }
+        Map<String, String> all = new HashMap<>(settings);
+        all.put(name, value);
+        return new InstanceSpec(key, generation, packageDigest, kind, roleClass, isolation, all, stopTimeoutMillis, memoryMib,
+                options, roleGeneration, tenancy, secrets, tenure, deploymentCreatedAtMillis, roleSecret, volumeVersion);
     }
 
     public InstanceSpec withTenure(long other) {
