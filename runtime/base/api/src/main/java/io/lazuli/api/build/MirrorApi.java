@@ -14,7 +14,7 @@ public final class MirrorApi {
             "/mirrors", Permission.READ, Empty.class, Mirrors.class, "Shows the package mirrors, without their credentials");
     public static final Endpoint<SetMirror, Mirrors> SET = Endpoint.put(
             "/mirrors/{kind}", Permission.OWN, SetMirror.class, Mirrors.class,
-            "Sets the mirror of npm, pypi, maven, nuget or go");
+            "Sets the mirror of npm, pypi, maven, nuget, go, gems, composer or cargo");
     public static final Endpoint<Remove, Mirrors> REMOVE = Endpoint.delete(
             "/mirrors/{kind}", Permission.OWN, Remove.class, Mirrors.class, "Removes a package mirror").answering(200);
 

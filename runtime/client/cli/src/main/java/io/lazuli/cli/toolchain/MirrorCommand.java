@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {MirrorCommand.SetMirror.class, MirrorCommand.Show.class, MirrorCommand.Remove.class})
 public final class MirrorCommand {
 
-    private static final String KINDS = "npm, pypi, maven, nuget or go";
+    private static final String KINDS = "npm, pypi, maven, nuget, go, gems, composer or cargo";
 
     /** Each command prints the list as it is afterwards. */
     abstract static class ListCall extends ServiceCall {
