@@ -2,6 +2,7 @@ package io.lazuli.packing.recipe;
 
 import io.lazuli.packing.BuildOutput;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * How one source is built.
@@ -26,5 +27,10 @@ public record BuildPlan(String recipe, List<ToolchainNeed> needs, List<Toolchain
         preferred = List.copyOf(preferred);
         warnings = List.copyOf(warnings);
         secrets = List.copyOf(secrets);
+    }
+
+    /** The needs, and then what is preferred. No version may meet them all. */
+    public List<ToolchainNeed> wishes() {
+        return Stream.concat(needs.stream(), preferred.stream()).toList();
     }
 }

@@ -59,9 +59,18 @@ public record ToolchainNeed(Language language, String range, List<String> exclud
 
     /** Whether it accepts some version that begins so, as {@code 22} or {@code 3.12}. */
     public boolean mayAccept(String prefix) {
-        Stream<String> bounds = VERSION.matcher(range).results().map(MatchResult::group)
-                .filter(bound -> bound.startsWith(prefix + "."));
+        Stream<String> bounds = namedVersions().filter(bound -> bound.startsWith(prefix + "."));
         return Stream.concat(Stream.of(prefix), bounds).anyMatch(version -> accepts(version) || accepts(version + HIGHEST));
+    }
+
+    /** The versions in the text of its range. */
+    Stream<String> namedVersions() {
+        return VERSION.matcher(range).results().map(MatchResult::group);
+    }
+
+    /** Each once, in the order of the needs. */
+    public static List<Language> languagesOf(List<ToolchainNeed> needs) {
+        return needs.stream().map(ToolchainNeed::language).distinct().toList();
     }
 
     /** Such as {@code Node.js 22.x (package.json)}. */
