@@ -97,7 +97,7 @@ class ContextTest {
                 "database login remove", "database scratch --off", "database restart",
                 "report rm", "report unschedule", "report page rm",
                 "volume restore", "volume put", "volume delete", "volume failover", "builds stop", "registry remove",
-                "toolchain remove", "mirror remove",
+                "toolchain remove", "toolchain official off", "mirror remove",
                 "project set --sandbox", "project set --no-sandbox", "project set --network", "project set --no-network",
                 "project uninvite", "project move", "project rm",
                 "network egress", "network open --remove", "network close", "network share --remove", "token revoke", "grant rm",

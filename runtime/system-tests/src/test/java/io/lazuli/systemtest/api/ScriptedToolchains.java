@@ -16,6 +16,6 @@ final class ScriptedToolchains {
     static void addTo(Routes routes) {
         List<ToolchainApi.OnNode> nodes = List.of(new ToolchainApi.OnNode("node-1", "python", List.of("3.11.2")));
         new ToolchainRoutes(new ToolchainCatalog(new ScriptedAccess(), Keyring.NONE),
-                () -> CompletableFuture.completedStage(nodes), () -> { }).addTo(routes);
+                () -> CompletableFuture.completedStage(nodes), level -> { }).addTo(routes);
     }
 }

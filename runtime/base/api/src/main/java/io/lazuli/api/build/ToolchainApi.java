@@ -18,6 +18,12 @@ public final class ToolchainApi {
     public static final Endpoint<Remove, Images> REMOVE = Endpoint.delete(
             "/toolchains/{language}/{version}", Permission.OWN, Remove.class, Images.class, "Takes an image off the list")
             .answering(200);
+    public static final Endpoint<Empty, Official> ALLOW_OFFICIAL = Endpoint.put(
+            "/toolchains/official", Permission.OWN, Empty.class, Official.class,
+            "Lets builds use the official image of a language where no other toolchain fits");
+    public static final Endpoint<Empty, Official> FORBID_OFFICIAL = Endpoint.delete(
+            "/toolchains/official", Permission.OWN, Empty.class, Official.class, "Ends the use of official images")
+            .answering(200);
 
     private ToolchainApi() {}
 
@@ -35,6 +41,12 @@ public final class ToolchainApi {
     /** @param images by language, the highest version first */
     public record Images(List<InImage> images) {}
 
-    /** @param nodes of the compute nodes that have answered */
-    public record Toolchains(List<InImage> images, List<OnNode> nodes) {}
+    /** @param official whether builds may use official images */
+    public record Official(boolean official) {}
+
+    /**
+     * @param nodes of the compute nodes that have answered
+     * @param official whether builds may use official images
+     */
+    public record Toolchains(List<InImage> images, List<OnNode> nodes, boolean official) {}
 }

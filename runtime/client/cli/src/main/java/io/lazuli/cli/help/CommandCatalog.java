@@ -79,7 +79,7 @@ public final class CommandCatalog {
                     entry("registry", "Allow private registries of images", "applications/registries",
                             "registry add registry.example.org:5000", "registry list"),
                     entry("toolchain", "List and add the languages of builds", "operate/toolchains",
-                            "toolchain list", "toolchain add node 22 node:22"),
+                            "toolchain list", "toolchain official on", "toolchain add node 22 node:22"),
                     entry("mirror", "Set the package mirrors of builds", "operate/toolchains",
                             "mirror set npm https://nexus.example.org/repository/npm/", "mirror list")),
             group("Queues, actors and workflows",

@@ -11,7 +11,8 @@ import picocli.CommandLine.Parameters;
 
 /** The owner's toolchain images, and the toolchains of the nodes. */
 @Command(name = "toolchain", description = "Lists the languages that builds can use, and adds images for more.",
-        subcommands = {ToolchainCommand.Add.class, ToolchainCommand.Show.class, ToolchainCommand.Remove.class})
+        subcommands = {ToolchainCommand.Add.class, ToolchainCommand.Show.class, ToolchainCommand.Remove.class,
+            OfficialCommand.class})
 public final class ToolchainCommand {
 
     private static final String SUBJECT = "toolchains";
@@ -58,8 +59,9 @@ public final class ToolchainCommand {
             Table table = new Table("LANGUAGE", "VERSION", "IMAGE", "NODE");
             all.images().forEach(entry -> table.row(entry.language(), entry.version(), entry.image(), "-"));
             all.nodes().forEach(own -> own.versions().forEach(version -> table.row(own.language(), version, "-", own.node())));
-            return all.images().isEmpty() && all.nodes().isEmpty()
+            String known = all.images().isEmpty() && all.nodes().isEmpty()
                     ? "No image is listed, and no node has reported a toolchain." : table.toString();
+            return all.official() ? known + "\n\n" + OfficialCommand.ALLOWED : known;
         }
     }
 

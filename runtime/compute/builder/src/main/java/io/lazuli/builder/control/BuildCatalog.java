@@ -104,9 +104,17 @@ final class BuildCatalog {
                 && one.deployment().equals(other.deployment());
     }
 
-    /** Does nothing if the build has left the state in which it was seen. The same holds for the next two. */
+    /** Does nothing if the build has left the state in which it was seen. The same holds for the next three. */
     void enqueue(BuildRecord seen, String recipe, List<String> candidates) {
-        update(change -> current(seen).filter(seen::equals).map(build -> change.save(build.queued(recipe, candidates))));
+        enqueue(seen, recipe, candidates, Optional.empty());
+    }
+
+    /** @param spec replaces that of the order */
+    void enqueue(BuildRecord seen, String recipe, List<String> candidates, Optional<BuildSpec> spec) {
+        update(change -> current(seen).filter(seen::equals).map(build -> {
+            spec.ifPresent(decided -> change.put(SPEC + build.id(), decided));
+            return change.save(build.queued(recipe, candidates));
+        }));
     }
 
     void end(BuildRecord seen, BuildState end, String reason) {

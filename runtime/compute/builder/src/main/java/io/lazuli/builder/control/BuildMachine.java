@@ -5,6 +5,7 @@ import io.lazuli.builder.work.BuildExecutor;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.packing.recipe.Language;
 import io.lazuli.spec.agent.NodeReport;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,13 +28,28 @@ record BuildMachine(String node, int slots, BuildExecutor executor, Supplier<Nod
                 .or(() -> needs.method() == BuildNeeds.Method.DOCKERFILE ? Buildah.problem() : Optional.empty())
                 .or(() -> executor.problem(needs.tenancy(), containers));
         if (problem.isPresent()) {
-            return new BuildOffer(node, problem.get(), false, Map.of());
+            return new BuildOffer(node, problem.get(), false, versionsWhileClosed(needs));
         }
+        return new BuildOffer(node, "", containers && !Blocking.await(executor.host().containers().check()).hasSubordinateIds(),
+                versions(needs));
+    }
+
+    /** A drain may last for long, so such a node tells what it has. A stop and a shortage of disk pass. */
+    private Map<String, List<String>> versionsWhileClosed(BuildNeeds needs) {
+        if (needs.method() != BuildNeeds.Method.NODE_TOOLCHAIN
+                || (slots > 0 && (report.get().leaving() || executor.diskProblem().isPresent()))) {
+            return Map.of();
+        }
+        return slots > 0 && executor.problem(needs.tenancy(), false).isEmpty() ? versions(needs)
+                : needs.languages().stream().collect(Collectors.toMap(word -> word, word -> List.of()));
+    }
+
+    private Map<String, List<String>> versions(BuildNeeds needs) {
         boolean sandbox = needs.tenancy().sandbox() || needs.tenancy().network();
-        Map<String, List<String>> versions = needs.languages().stream().flatMap(word -> Language.named(word).stream())
-                .collect(Collectors.toMap(Language::word, language -> executor.versions(language, sandbox)));
-        return new BuildOffer(
-                node, "", containers && !Blocking.await(executor.host().containers().check()).hasSubordinateIds(), versions);
+        Map<String, List<String>> versions = new HashMap<>();
+        needs.languages().stream().flatMap(word -> Language.named(word).stream()).forEach(
+                language -> executor.findVersions(language, sandbox).ifPresent(found -> versions.put(language.word(), found)));
+        return versions;
     }
 
     @Override

@@ -23,10 +23,19 @@ final class BuildPlacement {
     static List<String> candidates(
             List<BuildOffer> offers, List<ToolchainNeed> needs, List<BuildRecord> earlier, List<BuildRecord> unfinished) {
         String last = earlier.stream().map(BuildRecord::node).filter(node -> !node.isEmpty()).findFirst().orElse("");
-        return offers.stream().filter(offer -> offer.problem().isEmpty() && needs.stream().allMatch(need -> meets(offer, need)))
+        return offers.stream().filter(offer -> takes(offer, needs))
                 .sorted(Comparator.comparing(BuildOffer::losesOwners).thenComparing(offer -> !offer.node().equals(last))
                         .thenComparingLong(offer -> load(offer.node(), unfinished)))
                 .map(BuildOffer::node).toList();
+    }
+
+    static boolean takes(BuildOffer offer, List<ToolchainNeed> needs) {
+        return offer.problem().isEmpty() && needs.stream().allMatch(need -> meets(offer, need));
+    }
+
+    /** Whether the node has the tools or has not told, whatever keeps it from building now. */
+    static boolean mayMeet(BuildOffer offer, List<ToolchainNeed> needs) {
+        return needs.stream().allMatch(need -> !offer.versions().containsKey(need.language().word()) || meets(offer, need));
     }
 
     private static long load(String node, List<BuildRecord> unfinished) {

@@ -4,6 +4,7 @@ import io.lazuli.api.ApiJson;
 import io.lazuli.api.build.BuildApi;
 import io.lazuli.builder.docker.DockerBuild;
 import io.lazuli.builder.toolchain.ToolchainBuild;
+import io.lazuli.builder.toolchain.ToolchainChoice;
 import io.lazuli.builder.toolchain.ToolchainList;
 import io.lazuli.builder.work.BuildFailure;
 import io.lazuli.builder.work.NodeBuild;
@@ -61,9 +62,10 @@ record BuildProducer(PackageSource packages, StoredProjects projects, ImagePulls
     private BuildProduct buildPackage(Workspace workspace, BuildSpec spec, ToolchainList toolchains, ImageStore.Sender sender)
             throws IOException, PackingException, InterruptedException {
         BuildPlan plan = workspace.plan(spec.givenCommand());
-        Optional<String> image = toolchains.choose(plan.needs());
-        Packed packed = image.isEmpty() ? NodeBuild.run(workspace, plan)
-                : new ToolchainBuild(pulls, store).run(workspace, plan, image.get(), sender);
+        ToolchainChoice choice = Optional.ofNullable(spec.toolchain())
+                .or(() -> toolchains.choose(plan.needs()).map(ToolchainChoice::listed)).orElse(ToolchainChoice.NODE);
+        Packed packed = !choice.hasImage() ? NodeBuild.run(workspace, plan)
+                : new ToolchainBuild(pulls, store, sender, workspace, plan).run(choice, toolchains.official());
         try {
             String serviceConf = serviceConf(packed, workspace);
             // A large package takes longer than Blocking waits. The build's own time limit interrupts this.

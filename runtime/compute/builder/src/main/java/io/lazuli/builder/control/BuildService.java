@@ -88,8 +88,8 @@ public final class BuildService implements Service {
             BuildOrders orders = new BuildOrders(catalog, fabric, projects, settings, sharing(),
                     node.require(ConfiguredAccounts.class).home().account(), node.clock());
             node.routes(new BuildRoutes(new CloudBuilds(catalog, lookup, orders,
-                    new SourceIntake(catalog, sources, runners, toolchains, projects), logs, runners, node.formatLevel(),
-                    new ClusterMembers(node.system()), sharing(), node.machineClock()))::addTo);
+                    new SourceIntake(catalog, sources, runners, toolchains, projects, node.formatLevel()), logs, runners,
+                    node.formatLevel(), new ClusterMembers(node.system()), sharing(), node.machineClock()))::addTo);
         }
 
         private SharingProjects sharing() {
@@ -99,8 +99,9 @@ public final class BuildService implements Service {
         private CompletionStage<List<ToolchainApi.OnNode>> nodeVersions() {
             List<String> languages = Language.all().stream().map(Language::word).toList();
             return runners.offers(new BuildNeeds(Tenancy.DEFAULT, BuildNeeds.Method.NODE_TOOLCHAIN, languages))
-                    .thenApply(offers -> offers.stream().flatMap(offer -> languages.stream().map(language ->
-                            new ToolchainApi.OnNode(offer.node(), language, offer.versions().getOrDefault(language, List.of()))))
+                    .thenApply(offers -> offers.stream().filter(offer -> offer.problem().isEmpty())
+                            .flatMap(offer -> languages.stream().map(language -> new ToolchainApi.OnNode(
+                                    offer.node(), language, offer.versions().getOrDefault(language, List.of()))))
                             .filter(found -> !found.versions().isEmpty()).toList());
         }
 

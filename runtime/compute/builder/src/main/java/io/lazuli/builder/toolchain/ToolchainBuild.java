@@ -1,5 +1,7 @@
 package io.lazuli.builder.toolchain;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import io.lazuli.api.ApiException;
 import io.lazuli.api.image.PullApi;
 import io.lazuli.builder.work.BuildFailure;
@@ -14,38 +16,65 @@ import io.lazuli.packing.PackingException;
 import io.lazuli.packing.image.ImageException;
 import io.lazuli.packing.input.ListingPool;
 import io.lazuli.packing.recipe.BuildPlan;
+import io.lazuli.packing.recipe.Companion;
 import io.lazuli.packing.recipe.Language;
+import io.lazuli.packing.recipe.OfficialImages;
 import io.lazuli.packing.recipe.ToolchainNeed;
 import io.lazuli.spec.conf.InvalidPackageException;
 import io.lazuli.spec.role.ImageOptions;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
-/** Builds a package by a recipe or a command, in an image of the cloud's owner. For the build's thread; blocks. */
-public record ToolchainBuild(ImagePulls pulls, ImageStore store) {
+/**
+ * Builds one package by a recipe or a command, in a listed or an official image. For the build's thread; blocks.
+ *
+ * @param sender pulls the images, and may deploy the result
+ */
+public record ToolchainBuild(ImagePulls pulls, ImageStore store, ImageStore.Sender sender, Workspace workspace, BuildPlan plan) {
+
+    private static final String OF_LISTED = "the cloud's owner has named this image with 'lazuli toolchain add'";
+    private static final String OF_OFFICIAL = "no other toolchain has the version that the source asks for. The cloud's owner "
+            + "can name a mirror with 'lazuli toolchain official on --mirror HOST', or another image with 'lazuli toolchain add'";
 
     /**
      * The package's file goes with the workspace. The image that it may name is stored.
      *
-     * @param sender pulls the toolchain, and may deploy the result
+     * @param mayUseOfficial whether official images may add a language to a listed one
      */
-    public Packed run(Workspace workspace, BuildPlan plan, String reference, ImageStore.Sender sender)
-            throws IOException, PackingException, InterruptedException {
-        ImageOptions pulled = pull(workspace, reference, sender);
+    public Packed run(ToolchainChoice choice, boolean mayUseOfficial) throws IOException, PackingException, InterruptedException {
+        String reference = choice.image();
+        ImageOptions pulled = fetch(reference, choice.official() ? OF_OFFICIAL : OF_LISTED);
         Containers containers = workspace.host().containers();
-        workspace.await(containers.fetch(sender.project(), pulled));
         String architecture = containers.support().architecture();
         String manifest = pulled.manifests().get(architecture);
+        Map<Companion, UnpackedImage> companions = new LinkedHashMap<>();
         try (UnpackedImage image = containers.open(sender.project(), pulled)) {
-            ToolchainShell shell = new ToolchainShell(workspace, image, reference);
+            ToolchainShell shell = new ToolchainShell(workspace, image, reference, companions);
             ToolchainImage.Traits traits = shell.traits();
-            for (Language language : plan.needs().stream().map(ToolchainNeed::language).distinct().toList()) {
+            OfficialImages official = OfficialImages.of(path -> Files.exists(workspace.source().resolve(path), NOFOLLOW_LINKS));
+            List<Language> languages = ToolchainNeed.languagesOf(plan.needs());
+            // A cache may have code that was compiled for these images.
+            StringBuilder cacheKind = new StringBuilder("image " + manifest);
+            for (Language language : languages) {
                 List<String> found = shell.versions(language);
-                require(plan.needs(), language, found, reference);
-                workspace.say("Using " + language.title() + " " + String.join(", ", found) + " of " + reference + ".");
+                Optional<Companion> companion = language == languages.getFirst() || unmet(language, found).isEmpty()
+                        ? Optional.empty() : companionFor(language, official);
+                if (companion.isPresent() && (choice.official() || mayUseOfficial)) {
+                    cacheKind.append(' ').append(add(companion.get(), companions).digest());
+                    require(language, shell.versions(language), companion.get().image(), "");
+                } else {
+                    require(language, found, reference, companion.map(one ->
+                            ", or add " + one.image() + " to it with 'lazuli toolchain official on'").orElse(""));
+                }
             }
-            // A cache may have code that was compiled for one image.
-            shell.build(plan.script(), workspace.cache("image " + manifest));
+            for (Companion tool : choice.official() ? official.toolsBeside(languages.getFirst()) : List.<Companion>of()) {
+                add(tool, companions);
+            }
+            shell.build(plan, workspace.cache(cacheKind.toString()));
             Packed built = NodeBuild.pack(workspace, plan);
             ListingPool.Account account = ListingPool.SHARED.open(workspace.tenant());
             try (account) {
@@ -54,10 +83,29 @@ public record ToolchainBuild(ImagePulls pulls, ImageStore store) {
             }
         } catch (InvalidPackageException | ImageException e) {
             throw new BuildFailure(e.getMessage());
+        } finally {
+            companions.values().forEach(UnpackedImage::close);
         }
     }
 
-    private ImageOptions pull(Workspace workspace, String reference, ImageStore.Sender sender) throws InterruptedException {
+    private Optional<Companion> companionFor(Language language, OfficialImages official) {
+        return official.companionFor(language, plan.wishes()).or(() -> official.companionFor(language, plan.needs()));
+    }
+
+    private ImageOptions add(Companion companion, Map<Companion, UnpackedImage> open) throws IOException, InterruptedException {
+        ImageOptions pulled = fetch(companion.image(), "the build takes " + companion.name() + " from this official image");
+        open.put(companion, workspace.host().containers().open(sender.project(), pulled));
+        return pulled;
+    }
+
+    /** @param origin tells in a failure why the build needs this image */
+    private ImageOptions fetch(String reference, String origin) throws InterruptedException {
+        ImageOptions pulled = pull(reference, origin);
+        workspace.await(workspace.host().containers().fetch(sender.project(), pulled));
+        return pulled;
+    }
+
+    private ImageOptions pull(String reference, String origin) throws InterruptedException {
         workspace.say("Pulling the toolchain " + reference + ".");
         try {
             PullApi.Progress pulled = pulls.pull(sender, reference, "", progress -> {
@@ -69,17 +117,23 @@ public record ToolchainBuild(ImagePulls pulls, ImageStore store) {
             workspace.say("Its digest is " + pulled.digest() + ".");
             return ImageOptions.of(reference, pulled.digest(), pulled.manifests(), 0);
         } catch (ApiException e) {
-            throw new BuildFailure(e.getMessage() + "; the cloud's owner has named this image with 'lazuli toolchain add'");
+            throw new BuildFailure(e.getMessage() + "; " + origin);
         }
     }
 
-    private static void require(List<ToolchainNeed> needs, Language language, List<String> found, String reference) {
-        for (ToolchainNeed need : needs) {
-            if (need.language() == language && found.stream().noneMatch(need::accepts)) {
-                throw new BuildFailure("the application needs " + need.describe() + ", but the image " + reference + " has "
-                        + (found.isEmpty() ? "none" : String.join(", ", found)) + "; the cloud's owner can name another with "
-                        + "'lazuli toolchain add " + needs.getFirst().language().word() + " VERSION IMAGE'");
-            }
-        }
+    private Optional<ToolchainNeed> unmet(Language language, List<String> found) {
+        return plan.needs().stream().filter(need -> need.language() == language && found.stream().noneMatch(need::accepts))
+                .findFirst();
+    }
+
+    /** @param advice ends the message of a failure */
+    private void require(Language language, List<String> found, String reference, String advice) {
+        unmet(language, found).ifPresent(need -> {
+            throw new BuildFailure("the application needs " + need.describe() + ", but the image " + reference + " has "
+                    + (found.isEmpty() ? "none" : String.join(", ", found)) + "; the cloud's owner can name another with "
+                    + "'lazuli toolchain add " + plan.needs().getFirst().language().word() + " VERSION IMAGE'" + advice);
+        });
+        workspace.say("Using " + language.title() + " " + String.join(", ", found) + " of " + reference + ".");
+        NodeBuild.warnOfPreferred(workspace, plan, language, found);
     }
 }

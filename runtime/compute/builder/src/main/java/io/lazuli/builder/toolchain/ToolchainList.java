@@ -1,5 +1,6 @@
 package io.lazuli.builder.toolchain;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.build.ToolchainApi.InImage;
@@ -20,8 +21,9 @@ import java.util.stream.Stream;
  * The owner's toolchain images. The names of the components are stored. Pure.
  *
  * @param images by language, the highest version first
+ * @param official whether official images build what neither these nor a node can
  */
-public record ToolchainList(List<InImage> images) {
+public record ToolchainList(List<InImage> images, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean official) {
 
     static final String DOCUMENT = "toolchains";
 
@@ -31,6 +33,10 @@ public record ToolchainList(List<InImage> images) {
     public ToolchainList {
         images = images.stream().sorted(Comparator.comparing(InImage::language)
                 .thenComparing((one, other) -> Arrays.compare(numbers(other), numbers(one)))).toList();
+    }
+
+    public ToolchainList(List<InImage> images) {
+        this(images, false);
     }
 
     private static int[] numbers(InImage entry) {
@@ -45,7 +51,7 @@ public record ToolchainList(List<InImage> images) {
         return new String(ApiJson.write(this), StandardCharsets.UTF_8);
     }
 
-    /** The image with the highest version that may fit all needs of the first language. Without one, a node's tools build. */
+    /** The image with the highest version that may fit all needs of the first language. */
     public Optional<String> choose(List<ToolchainNeed> needs) {
         if (needs.isEmpty()) {
             return Optional.empty();
@@ -76,7 +82,7 @@ public record ToolchainList(List<InImage> images) {
         } catch (ImageException e) {
             throw ApiException.invalid(e.getMessage());
         }
-        return new ToolchainList(Stream.concat(others.stream(), Stream.of(entry)).toList());
+        return new ToolchainList(Stream.concat(others.stream(), Stream.of(entry)).toList(), official);
     }
 
     ToolchainList without(String language, String version) {
@@ -88,12 +94,16 @@ public record ToolchainList(List<InImage> images) {
             throw ApiException.invalid("the version must be one to three numbers, such as 22 or 3.12");
         }
         return new ToolchainList(images.stream()
-                .filter(entry -> !entry.language().equals(language) || !entry.version().equals(version)).toList());
+                .filter(entry -> !entry.language().equals(language) || !entry.version().equals(version)).toList(), official);
     }
 
-    /** The entries of the other list go first. */
+    ToolchainList withOfficial(boolean allowed) {
+        return new ToolchainList(images, allowed);
+    }
+
+    /** The entries of the other list go first. Official images are allowed if either allows them. */
     ToolchainList withAll(ToolchainList other) {
-        ToolchainList all = this;
+        ToolchainList all = withOfficial(official || other.official);
         for (InImage entry : other.images) {
             all = all.with(entry);
         }

@@ -12,6 +12,7 @@ import io.lazuli.service.ServiceContext;
 import io.lazuli.service.keys.Keyring;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntConsumer;
 
 /** The routes and the backup of the owner's toolchain images and package mirrors. */
 public final class ToolchainService implements Service {
@@ -31,16 +32,17 @@ public final class ToolchainService implements Service {
     @Override
     public void start(ServiceContext node) {
         ToolchainCatalog catalog = new ToolchainCatalog(node.documents(), node.require(Keyring.class));
-        node.backup(ItemKind.TOOLCHAINS, new ToolchainTransfer(catalog, () -> requireLevel(node)));
-        node.routes(new ToolchainRoutes(catalog, () -> node.require(NodeVersions.class).list(), () -> requireLevel(node))::addTo);
+        IntConsumer requireLevel = level -> requireLevel(node, level);
+        node.backup(ItemKind.TOOLCHAINS, new ToolchainTransfer(catalog, requireLevel));
+        node.routes(new ToolchainRoutes(catalog, () -> node.require(NodeVersions.class).list(), requireLevel)::addTo);
     }
 
     /** A cloud that has just been started or upgraded is about to reach the level. */
-    private static void requireLevel(ServiceContext node) {
-        if (!node.formatLevel().hasReached(FormatLevel.BUILDS)) {
-            throw new ClusterMembers(node.system()).allUnderstand(FormatLevel.BUILDS)
-                    ? ApiException.busy("the cloud has not reached format level " + FormatLevel.BUILDS + " yet")
-                    : ApiException.nodesTooOld("toolchains and mirrors", FormatLevel.BUILDS);
+    private static void requireLevel(ServiceContext node, int level) {
+        if (!node.formatLevel().hasReached(level)) {
+            throw new ClusterMembers(node.system()).allUnderstand(level)
+                    ? ApiException.busy("the cloud has not reached format level " + level + " yet")
+                    : ApiException.nodesTooOld(level == FormatLevel.BUILDS ? "toolchains and mirrors" : "official images", level);
         }
     }
 }

@@ -9,6 +9,7 @@ import io.lazuli.host.image.UnpackedImage;
 import io.lazuli.packing.ApplicationLayer;
 import io.lazuli.packing.image.ImageConfig;
 import io.lazuli.packing.recipe.BuildPlan;
+import io.lazuli.packing.recipe.Companion;
 import io.lazuli.packing.recipe.Language;
 import io.lazuli.spec.agent.Exits;
 import io.lazuli.spec.role.ImageOptions;
@@ -20,8 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Runs scripts in a toolchain's image, each in a new container, as the image's user and without its entrypoint. Blocks. */
-record ToolchainShell(Workspace workspace, UnpackedImage image, String reference) {
+/**
+ * Runs scripts in a toolchain's image, each in a new container, as the image's user and without its entrypoint. Blocks.
+ *
+ * @param companions their images are shown read-only, and their programs are on the {@code PATH}
+ */
+record ToolchainShell(Workspace workspace, UnpackedImage image, String reference, Map<Companion, UnpackedImage> companions) {
 
     private static final String HOME = "/.lazuli/home";
     private static final String TEMPORARY = "/.lazuli/tmp";
@@ -40,7 +45,8 @@ record ToolchainShell(Workspace workspace, UnpackedImage image, String reference
     List<String> versions(Language language) throws IOException, InterruptedException {
         Container container = workspace.newContainer();
         mount(container);
-        return language.versionsIn(outputOf(container, language.probe()));
+        String probe = Companion.before(List.copyOf(companions.keySet()), language.probe());
+        return language.versionsIn(outputOf(container, probe));
     }
 
     /** It is empty if the script fails. */
@@ -58,8 +64,9 @@ record ToolchainShell(Workspace workspace, UnpackedImage image, String reference
         return output.toString();
     }
 
-    /** Runs the script in the source, which it sees where the application will run. */
-    void build(String script, Path cache) throws IOException, InterruptedException {
+    /** Runs the plan's script in the source, which it sees where the application will run. */
+    void build(BuildPlan plan, Path cache) throws IOException, InterruptedException {
+        String script = Companion.around(List.copyOf(companions.keySet()), plan);
         Container container = workspace.newContainer();
         ContainerFiles files = mount(container);
         bind(files, ApplicationLayer.DIRECTORY, workspace.source());
@@ -84,6 +91,9 @@ record ToolchainShell(Workspace workspace, UnpackedImage image, String reference
                 image, workspace.key(), ImageOptions.NONE, List.of(), workspace.network().resolverConfiguration());
         bind(files, HOME, workspace.newDirectory("home"));
         bind(files, TEMPORARY, workspace.newDirectory("tmp"));
+        for (Map.Entry<Companion, UnpackedImage> companion : companions.entrySet()) {
+            files.mountImage(companion.getKey().directory(), companion.getValue());
+        }
         return files;
     }
 

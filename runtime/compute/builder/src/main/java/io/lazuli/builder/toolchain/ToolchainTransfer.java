@@ -10,12 +10,14 @@ import io.lazuli.api.backup.Page;
 import io.lazuli.api.backup.RestoreOptions;
 import io.lazuli.api.backup.TransferJson;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.PropertiesTransfer;
 import io.lazuli.service.documents.StoredDocuments;
 import io.lazuli.service.keys.KeyringException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * The toolchains and mirrors, as one item without entries. The mirrors' credentials are its secrets. A restore adds to the lists,
  * and replaces an entry only on request.
  */
-record ToolchainTransfer(ToolchainCatalog catalog, Runnable requireLevel) implements PropertiesTransfer {
+record ToolchainTransfer(ToolchainCatalog catalog, IntConsumer requireLevel) implements PropertiesTransfer {
 
     private static final Logger LOG = LoggerFactory.getLogger(ToolchainTransfer.class);
     private static final String NAME = "list";
@@ -32,7 +34,8 @@ record ToolchainTransfer(ToolchainCatalog catalog, Runnable requireLevel) implem
 
     @Override
     public boolean isInUse(FrozenRows rows) {
-        return !Blocking.await(frozen(rows).toolchains()).images().isEmpty()
+        ToolchainList toolchains = Blocking.await(frozen(rows).toolchains());
+        return !toolchains.images().isEmpty() || toolchains.official()
                 || !Blocking.await(frozen(rows).storedMirrors()).mirrors().isEmpty();
     }
 
@@ -71,7 +74,7 @@ record ToolchainTransfer(ToolchainCatalog catalog, Runnable requireLevel) implem
 
     @Override
     public void check(Item item, RestoreOptions options) {
-        restoring(() -> {
+        restoring(item, () -> {
             restored(Blocking.await(catalog.toolchains()), item, options);
             mirrorsOf(item);
         });
@@ -86,7 +89,7 @@ record ToolchainTransfer(ToolchainCatalog catalog, Runnable requireLevel) implem
 
     @Override
     public void finish(String handle, Item item, RestoreOptions options) {
-        restoring(() -> {
+        restoring(item, () -> {
             List<MirrorList.Entry> saved = mirrorsOf(item);
             Blocking.await(catalog.changeToolchains(own -> restored(own, item, options)));
             Blocking.await(catalog.changeMirrors(own -> own.restored(saved, options.replace())));
@@ -94,8 +97,12 @@ record ToolchainTransfer(ToolchainCatalog catalog, Runnable requireLevel) implem
     }
 
     private static ToolchainList restored(ToolchainList own, Item item, RestoreOptions options) {
-        ToolchainList replaced = own.withAll(ToolchainList.read(Optional.of(item.properties().path(IMAGES).asText())));
+        ToolchainList replaced = own.withAll(toolchainsOf(item));
         return options.replace() ? replaced : replaced.withAll(own);
+    }
+
+    private static ToolchainList toolchainsOf(Item item) {
+        return ToolchainList.read(Optional.of(item.properties().path(IMAGES).asText()));
     }
 
     private List<MirrorList.Entry> mirrorsOf(Item item) {
@@ -105,8 +112,9 @@ record ToolchainTransfer(ToolchainCatalog catalog, Runnable requireLevel) implem
         }).toList();
     }
 
-    private void restoring(Runnable step) {
-        PropertiesTransfer.restoring(requireLevel);
+    private void restoring(Item item, Runnable step) {
+        PropertiesTransfer.restoring(
+                () -> requireLevel.accept(toolchainsOf(item).official() ? FormatLevel.RECIPES : FormatLevel.BUILDS));
         PropertiesTransfer.restoring(step);
     }
 }

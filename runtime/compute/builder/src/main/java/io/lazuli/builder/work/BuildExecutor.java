@@ -155,22 +155,29 @@ public final class BuildExecutor {
 
     /** The versions of a language that a build would find here now. It is empty if they cannot be found out. */
     public List<String> versions(Language language, boolean sandbox) {
+        return findVersions(language, sandbox).orElse(List.of());
+    }
+
+    /** The same, but empty if the probe has not come to its end. */
+    public Optional<List<String>> findVersions(Language language, boolean sandbox) {
         Cancellation cancellation = new Cancellation();
         Future<?> timer = cancellation.cancelAfter(PROBE_TIMEOUT, "no answer in time");
         try {
             Path directory = directories.take("probe-" + UUID.randomUUID());
             try {
                 HostParts parts = host();
-                return new NodeShell(parts, PROBE, sandbox,
+                List<String> found = new NodeShell(parts, PROBE, sandbox,
                         new BuildProcesses(parts, PROBE, "", 0, cancellation, LineStream::new))
                         .versions(language, directory);
+                cancellation.check();
+                return Optional.of(found);
             } finally {
                 cancellation.forbidInterrupt();
                 space.release(directory);
             }
         } catch (IOException | InterruptedException | RuntimeException e) {
             LOG.warn("Cannot find the node's versions of {}: {}", language.word(), e.toString());
-            return List.of();
+            return Optional.empty();
         } finally {
             timer.cancel(false);
             cancellation.forbidInterrupt();

@@ -33,8 +33,8 @@ public final class NodeBuild {
     public static Packed run(Workspace workspace, BuildPlan plan) throws IOException, PackingException, InterruptedException {
         NodeBuild build = new NodeBuild(workspace);
         List<String> toolchains = new ArrayList<>();
-        for (Language language : plan.needs().stream().map(ToolchainNeed::language).distinct().toList()) {
-            toolchains.add(build.require(language, plan.needs()));
+        for (Language language : ToolchainNeed.languagesOf(plan.needs())) {
+            toolchains.add(build.require(language, plan));
         }
         if (!toolchains.isEmpty()) {
             workspace.say("Using the node's " + String.join(" and ", toolchains) + ".");
@@ -53,9 +53,9 @@ public final class NodeBuild {
     }
 
     /** Returns the language with the versions that the node has. */
-    private String require(Language language, List<ToolchainNeed> needs) throws IOException, InterruptedException {
+    private String require(Language language, BuildPlan plan) throws IOException, InterruptedException {
         List<String> found = shell.versions(language, workspace.newDirectory("probe"));
-        for (ToolchainNeed need : needs) {
+        for (ToolchainNeed need : plan.needs()) {
             if (need.language() == language && found.stream().noneMatch(need::accepts)) {
                 throw new BuildFailure("the application needs " + need.describe() + ", but the node has "
                         + (found.isEmpty() ? "none" : String.join(", ", found)) + sandboxHint()
@@ -63,7 +63,15 @@ public final class NodeBuild {
                         + " VERSION IMAGE'");
             }
         }
+        warnOfPreferred(workspace, plan, language, found);
         return language.title() + " " + String.join(", ", found);
+    }
+
+    /** Logs each version of the language that the source prefers, and that the toolchain lacks. */
+    public static void warnOfPreferred(Workspace workspace, BuildPlan plan, Language language, List<String> found) {
+        plan.preferred().stream().filter(wish -> wish.language() == language && found.stream().noneMatch(wish::accepts))
+                .forEach(wish -> workspace.say("lazuli: warning: the source asks for " + wish.describe() + ", but is built with "
+                        + language.title() + " " + String.join(", ", found) + "; see 'lazuli toolchain --help'"));
     }
 
     /** @param toolchains what others have cached is dropped, because it may have compiled code */

@@ -93,13 +93,17 @@ public final class ContainerFiles implements ServiceEntrypoint.ImageFiles {
      * option. Without {@code volatile} the end of a run would sync the whole disk.
      */
     private void mountLayers(List<Path> layers) throws IOException {
-        String lower = layers.reversed().stream().map(layer -> layer.getFileName().toString()).collect(Collectors.joining(":"));
+        String lower = lowerDirectories(layers);
         shell.run("its layers cannot be mounted; that needs Linux 5.11, and a data directory on ext4, XFS or the like",
                 "cd " + quote(layers.getFirst().getParent()),
                 "LIBMOUNT_FORCE_MOUNT2=always mount -n -t overlay -o userxattr,volatile,lowerdir=" + quote(lower)
                         + ",upperdir=/proc/self/fd/3/upper,workdir=/proc/self/fd/3/work overlay " + ROOT
                         + " 3<" + quote(directory),
                 "cd " + STAGE);
+    }
+
+    private static String lowerDirectories(List<Path> layers) {
+        return layers.reversed().stream().map(layer -> layer.getFileName().toString()).collect(Collectors.joining(":"));
     }
 
     /** It has what the container writes outside of volumes. */
@@ -128,6 +132,17 @@ public final class ContainerFiles implements ServiceEntrypoint.ImageFiles {
                         + "; else true >" + point + "; fi",
                 "mount -n --bind " + source + " " + point, "mount -n -o remount,bind,ro " + point);
         points.note(point, MountPoints.Kind.FOLDER);
+    }
+
+    /** Shows the files of another image, read-only. An empty top layer opens it to all users, and an overlay needs two. */
+    public void mountImage(String path, UnpackedImage image) throws IOException {
+        String point = stage(path);
+        String top = point + "-top";
+        shell.run(path + " cannot be mounted", "mkdir -m 755 " + point + " " + top,
+                "cd " + quote(image.layers().getFirst().getParent()),
+                "LIBMOUNT_FORCE_MOUNT2=always mount -n -t overlay -o ro,nosuid,userxattr,lowerdir=" + top + ":"
+                        + quote(lowerDirectories(image.layers())) + " overlay " + point,
+                "cd " + STAGE);
     }
 
     /** Shows a read-only file that has secrets. It exists only in the stage, and passes no other process on its way there. */
