@@ -65,8 +65,8 @@ class OfficialImagesTest {
         OfficialImages withFiles = OfficialImages.of(path -> true);
 
         assertEquals(Optional.of("maven:3-eclipse-temurin-25"), withFiles.choose(List.of(need("java", ">=22"))));
-        assertEquals(List.of(new Companion("composer", "composer:2")), withFiles.toolsBeside(need("php", "*").language()));
-        assertEquals(List.of(), PLAIN.toolsBeside(need("php", "*").language()));
+        assertEquals(List.of(new Companion("composer", "composer:2")), withFiles.companionsBeside(need("php", "*").language()));
+        assertEquals(List.of(), PLAIN.companionsBeside(need("php", "*").language()));
     }
 
     @Test

@@ -116,6 +116,10 @@ class OfficialImageBuildTest {
 
         cloud.command("toolchain", "official", "off");
         assertHas("warning: the source asks for Go 90.1 (.go-version), but is built with Go 89.1.0", cloud.command(deploy));
+
+        allow();
+        write(".go-version", "90.2");
+        assertHas("warning: the source asks for Go 90.2 (.go-version), but is built with Go 89.1.0", cloud.command(deploy));
     }
 
     @Test

@@ -148,14 +148,19 @@ class PhpCloneIT {
     @Test
     @Tag("long")
     @Needs({Prerequisite.UIDMAP, Prerequisite.IMAGE_TOOLS, Prerequisite.RUNC})
-    void theOfficialImageGetsItsExtensionsOnceAndServesAsRoot() throws IOException {
+    void theOfficialImageGetsComposerAndItsExtensionsAndServesAsRoot() throws IOException {
         machine.run("sh", "-c", "docker-registry serve images/registry.yml > registry.log 2>&1 &");
         Await.until("the registry listens", () -> !machine.run("ss", "-Hltn", "sport = 5000").isEmpty());
         machine.runAsRoot("bash", "-c", "PATH=$PATH:/usr/sbin bash builds/build-php-image");
-        machine.lazuli("registry add 127.0.0.1:5000 --http --mirror-of docker.io");
-        machine.lazuli("toolchain add php 8 php:apache");
+        machine.runAsRoot("mount", "--bind", "/etc/passwd", "/usr/bin/composer");
         try {
-            assertTrue(cloneAndDeploy("image", "").contains("$ apt-get update"));
+            machine.run("bash", "builds/clone-php", "image");
+            String refusal = machine.tryRun("sh", "-c", "cd image && lazuli deploy . 2>&1").out();
+            assertTrue(refusal.contains("has no Composer") && refusal.contains("toolchain official on"), refusal);
+
+            machine.lazuli("toolchain official on --mirror 127.0.0.1:5000 --http");
+            String log = deploy("image", "");
+            assertTrue(log.contains("$ apt-get update") && log.contains("composer:2"), log);
             assertEquals("mysql pgsql de_DE [true,true,true] 200", get("image", ""));
 
             Files.writeString(machine.home().resolve("image/public/index.php"), "echo ' again';", StandardOpenOption.APPEND);
@@ -163,7 +168,7 @@ class PhpCloneIT {
             assertEquals("mysql pgsql de_DE [true,true,true] again 200", get("image", ""));
             assertARequestOutlastsSigterm("image");
         } finally {
-            machine.lazuli("toolchain remove php 8");
+            machine.runAsRoot("umount", "/usr/bin/composer");
         }
     }
 

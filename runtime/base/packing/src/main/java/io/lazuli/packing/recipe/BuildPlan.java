@@ -21,6 +21,8 @@ public record BuildPlan(String recipe, List<ToolchainNeed> needs, List<Toolchain
 
     /** Names a directory that lasts between the builds of one deployment. */
     public static final String CACHE_VARIABLE = "LAZULI_CACHE_DIR";
+    /** The {@link #recipe} of a source with a build command. */
+    static final String COMMAND = "build command";
 
     public BuildPlan {
         needs = List.copyOf(needs);

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 public final class Language {
 
     private static final List<Language> ALL =
-            ScriptText.config("recipes").getConfigList("languages").stream().map(Language::new).toList();
+            ScriptText.config("recipes").getConfigList("languages").stream().map(Language::of).toList();
 
     public static final Language NODE = named("node").orElseThrow();
     public static final Language PYTHON = named("python").orElseThrow();
@@ -23,11 +23,21 @@ public final class Language {
     private final String probe;
     private final Pattern versionLine;
 
-    private Language(Config entry) {
-        this.word = entry.getString("word");
-        this.title = entry.getString("title");
-        this.probe = entry.getString("probe");
-        this.versionLine = Pattern.compile("(?m)^" + entry.getString("before-version") + "([0-9]{1,6}(?:\\.[0-9]{1,6}){0,2})");
+    private Language(String word, String title, String probe, String beforeVersion) {
+        this.word = word;
+        this.title = title;
+        this.probe = probe;
+        this.versionLine = Pattern.compile("(?m)^" + beforeVersion + "([0-9]{1,6}(?:\\.[0-9]{1,6}){0,2})");
+    }
+
+    private static Language of(Config entry) {
+        return new Language(
+                entry.getString("word"), entry.getString("title"), entry.getString("probe"), entry.getString("before-version"));
+    }
+
+    /** A node is asked for a tool as for a language. It has the version 1 if the test succeeds. */
+    static Language ofTool(String word, String test) {
+        return new Language(word, word, test + " >/dev/null && echo 1", "");
     }
 
     public static List<Language> all() {

@@ -3,6 +3,7 @@ package io.lazuli.packing.recipe;
 import com.typesafe.config.Config;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -20,12 +21,34 @@ public record OfficialImages(Set<String> files) {
     private static final Config DATA = ScriptText.config("official-images");
     private static final int MAX_NUMBERS = 3;
     private static final String WITH_FILE = "with-file";
+    private static final String WITHOUT_FILES = "without-files";
+    private static final Map<String, Language> TOOLS = DATA.getConfigList("tools").stream()
+            .map(entry -> Language.ofTool(entry.getString("word"), entry.getString("probe")))
+            .collect(Collectors.toUnmodifiableMap(Language::word, tool -> tool));
 
     /** @param hasFile whether the source has a file at that path. It is asked only during this call */
     public static OfficialImages of(Predicate<String> hasFile) {
-        return new OfficialImages(Stream.of("images", "companions").flatMap(list -> DATA.getConfigList(list).stream())
-                .filter(entry -> entry.hasPath(WITH_FILE)).map(entry -> entry.getString(WITH_FILE)).filter(hasFile)
-                .collect(Collectors.toUnmodifiableSet()));
+        return new OfficialImages(Stream.of("images", "companions", "tools")
+                .flatMap(list -> DATA.getConfigList(list).stream())
+                .flatMap(entry -> Stream.concat(excludingFiles(entry),
+                        entry.hasPath(WITH_FILE) ? Stream.of(entry.getString(WITH_FILE)) : Stream.empty()))
+                .filter(hasFile).collect(Collectors.toUnmodifiableSet()));
+    }
+
+    private static Stream<String> excludingFiles(Config entry) {
+        return entry.hasPath(WITHOUT_FILES) ? entry.getStringList(WITHOUT_FILES).stream() : Stream.empty();
+    }
+
+    /** The language or the tool with this word, for a node's probe. */
+    public static Optional<Language> probed(String word) {
+        return Language.named(word).or(() -> Optional.ofNullable(TOOLS.get(word)));
+    }
+
+    /** The programs that a node needs for the plan's recipe beside its languages. An official image has them all. */
+    public List<ToolchainNeed> toolsFor(BuildPlan plan) {
+        return plan.needs().stream().limit(plan.recipe().equals(BuildPlan.COMMAND) ? 0 : 1)
+                .flatMap(need -> entries("tools", "beside", need.language()))
+                .map(entry -> ToolchainNeed.any(TOOLS.get(entry.getString("word")))).toList();
     }
 
     /** The image for the language of the first need. It is empty unless all needs can be met, perhaps with companions. */
@@ -42,7 +65,7 @@ public record OfficialImages(Set<String> files) {
     }
 
     /** Those with the tools that the official image of this language lacks. */
-    public List<Companion> toolsBeside(Language language) {
+    public List<Companion> companionsBeside(Language language) {
         return entries("companions", "beside", language)
                 .map(entry -> new Companion(entry.getString("name"), entry.getString("image"))).toList();
     }
@@ -50,7 +73,8 @@ public record OfficialImages(Set<String> files) {
     private Stream<? extends Config> entries(String list, String key, Language language) {
         return DATA.getConfigList(list).stream()
                 .filter(entry -> entry.hasPath(key) && entry.getString(key).equals(language.word()))
-                .filter(entry -> !entry.hasPath(WITH_FILE) || files.contains(entry.getString(WITH_FILE)));
+                .filter(entry -> !entry.hasPath(WITH_FILE) || files.contains(entry.getString(WITH_FILE)))
+                .filter(entry -> excludingFiles(entry).noneMatch(files::contains));
     }
 
     private Optional<String> imageOf(Language language, List<ToolchainNeed> needs) {

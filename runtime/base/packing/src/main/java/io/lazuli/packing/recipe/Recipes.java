@@ -67,7 +67,7 @@ public final class Recipes {
         String script = ScriptText.of(recipes.reversed(), Map.of("build_command", command,
                 "has_roles", Boolean.toString(declared), "is_site", Boolean.toString(kind == BuildOutput.Kind.SITE),
                 "web_line", declared ? "" : leading.map(Recipe::webLine).orElse(""), "warnings", String.join("\n", warnings)));
-        String title = !command.isEmpty() ? "build command" : recipes.isEmpty() ? "files as they are"
+        String title = !command.isEmpty() ? BuildPlan.COMMAND : recipes.isEmpty() ? "files as they are"
                 : recipes.stream().map(Recipe::title).collect(Collectors.joining(", and "));
         return new BuildPlan(title, ofAll(recipes, Recipe::needs), ofAll(recipes, Recipe::preferred), script,
                 BuildOutput.of(kind, tree), warnings, ofAll(recipes, Recipe::secrets));

@@ -10,6 +10,9 @@ fail() {
   exit 1
 }
 
+# lacks TOOL REMEDY
+lacks() { fail "the toolchain has no $1; $2, or ask the cloud's owner for 'lazuli toolchain official on'"; }
+
 warn() { printf 'lazuli: warning: %s\n' "$*"; }
 
 step() {

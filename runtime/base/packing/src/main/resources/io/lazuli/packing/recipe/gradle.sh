@@ -14,7 +14,7 @@ gradle_build() {
       set -- gradle
     fi
   else
-    has gradle || fail "the toolchain has no Gradle; add Gradle's wrapper with its jar to the source, or ask the cloud's owner"
+    has gradle || lacks Gradle "add Gradle's wrapper with its jar to the source"
     [ ! -d gradle/wrapper ] || warn "the wrapper lacks gradlew or its jar, so the toolchain's Gradle builds"
     set -- gradle
   fi

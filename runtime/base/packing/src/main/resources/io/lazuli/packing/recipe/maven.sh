@@ -22,7 +22,7 @@ maven_build() {
     filter_file mvnw tr -d '\r'
     step sh ./mvnw "$@"
   else
-    has mvn || fail "the toolchain has no Maven; add Maven's wrapper to the source, or ask the cloud's owner"
+    has mvn || lacks Maven "add Maven's wrapper to the source"
     step mvn "$@"
   fi
 }

@@ -29,7 +29,7 @@ for library in "$modules/libphp$version.so" "$modules/libphp${version%.*}.so" "$
 done
 if [ ! -x "$apache" ] || [ ! -f "$library" ]; then
   fail "the toolchain has PHP, but no Apache for it; Debian's package is libapache2-mod-php$version," \
-    "and the official image is php:$version-apache"
+    "and 'lazuli toolchain official on' allows an image that has it"
 fi
 [ -f /etc/mime.types ] || fail "Apache needs /etc/mime.types; Debian's package is media-types"
 if $only_test; then exit; fi

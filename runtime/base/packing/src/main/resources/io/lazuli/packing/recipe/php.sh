@@ -26,7 +26,7 @@ php_dependencies() {
   if has docker-php-ext-install && has apt-get; then php_complete_image; fi
   if has "php_before_$php_framework"; then "php_before_$php_framework"; fi
   [ -f composer.json ] || return 0
-  has composer || fail "the toolchain has PHP, but no Composer; Debian's package is composer"
+  has composer || lacks Composer "install Debian's package composer on the nodes"
   export COMPOSER_ALLOW_SUPERUSER=1 COMPOSER_NO_INTERACTION=1
   if [ -n "$LAZULI_MIRROR_COMPOSER" ] && [ -f composer.lock ]; then php_helper lead-lock-to-mirror; fi
   step composer install --no-dev --optimize-autoloader --no-progress

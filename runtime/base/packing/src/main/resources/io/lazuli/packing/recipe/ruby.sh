@@ -10,7 +10,7 @@ ruby_prepare() {
 ruby_has_gem() { bundle info --path "$1" >/dev/null 2>&1; }
 
 ruby_dependencies() {
-  has bundle || fail "the toolchain has Ruby, but no Bundler; Debian's package is bundler"
+  has bundle || lacks Bundler "install Debian's package bundler on the nodes"
   export BUNDLE_PATH=vendor/bundle BUNDLE_WITHOUT="${BUNDLE_WITHOUT-development:test}" BUNDLE_SILENCE_ROOT_WARNING=1
   export RACK_ENV="${RACK_ENV:-production}" RAILS_ENV="${RAILS_ENV:-production}" LANG="${LANG:-C.UTF-8}"
   mkdir -p vendor

@@ -3,7 +3,7 @@ package io.lazuli.builder.control;
 import io.lazuli.builder.docker.Buildah;
 import io.lazuli.builder.work.BuildExecutor;
 import io.lazuli.kernel.Blocking;
-import io.lazuli.packing.recipe.Language;
+import io.lazuli.packing.recipe.OfficialImages;
 import io.lazuli.spec.agent.NodeReport;
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +47,7 @@ record BuildMachine(String node, int slots, BuildExecutor executor, Supplier<Nod
     private Map<String, List<String>> versions(BuildNeeds needs) {
         boolean sandbox = needs.tenancy().sandbox() || needs.tenancy().network();
         Map<String, List<String>> versions = new HashMap<>();
-        needs.languages().stream().flatMap(word -> Language.named(word).stream()).forEach(
+        needs.languages().stream().flatMap(word -> OfficialImages.probed(word).stream()).forEach(
                 language -> executor.findVersions(language, sandbox).ifPresent(found -> versions.put(language.word(), found)));
         return versions;
     }

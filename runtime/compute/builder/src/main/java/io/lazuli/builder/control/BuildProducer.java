@@ -27,7 +27,6 @@ import io.lazuli.spec.packages.PackageSource;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
@@ -62,10 +61,13 @@ record BuildProducer(PackageSource packages, StoredProjects projects, ImagePulls
     private BuildProduct buildPackage(Workspace workspace, BuildSpec spec, ToolchainList toolchains, ImageStore.Sender sender)
             throws IOException, PackingException, InterruptedException {
         BuildPlan plan = workspace.plan(spec.givenCommand());
-        ToolchainChoice choice = Optional.ofNullable(spec.toolchain())
-                .or(() -> toolchains.choose(plan.needs()).map(ToolchainChoice::listed)).orElse(ToolchainChoice.NODE);
-        Packed packed = !choice.hasImage() ? NodeBuild.run(workspace, plan)
-                : new ToolchainBuild(pulls, store, sender, workspace, plan).run(choice, toolchains.official());
+        ToolchainBuild inImage = new ToolchainBuild(pulls, store, sender, workspace, plan);
+        ToolchainChoice choice = spec.toolchain();
+        // A version that is only preferred must not fail a build.
+        if (choice == null || (choice.official() && !plan.preferred().isEmpty() && !inImage.canPull(choice.image()))) {
+            choice = toolchains.choose(plan.needs()).map(ToolchainChoice::listed).orElse(ToolchainChoice.NODE);
+        }
+        Packed packed = choice.hasImage() ? inImage.run(choice, toolchains.official()) : NodeBuild.run(workspace, plan);
         try {
             String serviceConf = serviceConf(packed, workspace);
             // A large package takes longer than Blocking waits. The build's own time limit interrupts this.

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import java.util.zip.ZipException;
 
 /** Examines the source of a build, and queues the build for the nodes that can build it. Methods block. */
@@ -79,11 +80,13 @@ record SourceIntake(BuildCatalog catalog, BuildSources sources, BuildRunners run
     private Placed placeRecipe(BuildRecord build, BuildPlan plan, OfficialImages official) {
         boolean stored = level.hasReached(FormatLevel.RECIPES);
         ToolchainList images = Blocking.await(toolchains.toolchains());
+        List<ToolchainNeed> tools = stored ? official.toolsFor(plan) : List.of();
+        List<ToolchainNeed> probed = Stream.concat(plan.needs().stream(), tools.stream()).toList();
         Map<BuildNeeds.Method, List<BuildOffer>> asked = new EnumMap<>(BuildNeeds.Method.class);
         Function<BuildNeeds.Method, List<BuildOffer>> offers = method -> asked.computeIfAbsent(method,
-                key -> offers(build, method, method == BuildNeeds.Method.NODE_TOOLCHAIN ? plan.needs() : List.of()));
+                key -> offers(build, method, method == BuildNeeds.Method.NODE_TOOLCHAIN ? probed : List.of()));
         ToolchainSelection selection = new ToolchainSelection(
-                stored ? images : new ToolchainList(images.images()), official, offers, runners.expectedCount());
+                stored ? images : new ToolchainList(images.images()), official, tools, offers, runners.expectedCount());
         ToolchainSelection.Selected selected = selection.select(plan.needs(), stored ? plan.wishes() : plan.needs());
         List<BuildOffer> able = offers.apply(selected.method());
         List<String> candidates = candidates(build, able, selected.ofNode(),

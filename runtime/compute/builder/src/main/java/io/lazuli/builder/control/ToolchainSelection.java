@@ -7,15 +7,17 @@ import io.lazuli.packing.recipe.ToolchainNeed;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Decides between a listed image, the tools of a node and an official image, in that order. Pure, as far as the offers are.
  *
+ * @param tools what a node's own toolchain needs beside the languages
  * @param offers gives those of the nodes that answer. It is asked only for the methods that matter
  * @param nodeCount how many should answer
  */
-record ToolchainSelection(
-        ToolchainList images, OfficialImages official, Function<BuildNeeds.Method, List<BuildOffer>> offers, int nodeCount) {
+record ToolchainSelection(ToolchainList images, OfficialImages official, List<ToolchainNeed> tools,
+        Function<BuildNeeds.Method, List<BuildOffer>> offers, int nodeCount) {
 
     /** @param ofNode what the node's own tools must meet */
     record Selected(ToolchainChoice choice, List<ToolchainNeed> ofNode) {
@@ -26,14 +28,14 @@ record ToolchainSelection(
     }
 
     /**
-     * If nothing fits, it selects what no node can take, and {@link BuildPlacement#refusal} tells why.
+     * If nothing fits, it selects the nodes' tools. Then {@link BuildPlacement#refusal} or the script tells what is missing.
      *
      * @param wishes the needs, and the versions that the source only prefers
      */
     Selected select(List<ToolchainNeed> needs, List<ToolchainNeed> wishes) {
         Optional<Selected> wished = wishes.equals(needs) ? Optional.empty() : listed(wishes).filter(this::hasNode)
-                .or(() -> Optional.of(onNode(wishes)).filter(this::hasNode)).or(() -> official(wishes));
-        return wished.or(() -> listed(needs)).or(() -> Optional.of(onNode(needs)).filter(this::hasNode))
+                .or(() -> Optional.of(onNode(withTools(wishes))).filter(this::hasNode)).or(() -> official(wishes));
+        return wished.or(() -> listed(needs)).or(() -> Optional.of(onNode(withTools(needs))).filter(this::hasNode))
                 .or(() -> official(needs)).orElseGet(() -> onNode(needs));
     }
 
@@ -57,6 +59,10 @@ record ToolchainSelection(
         return images.choose(wanted).map(image -> new Selected(ToolchainChoice.listed(image), List.of()));
     }
 
+    private List<ToolchainNeed> withTools(List<ToolchainNeed> wanted) {
+        return Stream.concat(wanted.stream(), tools.stream()).toList();
+    }
+
     private static Selected onNode(List<ToolchainNeed> wanted) {
         return new Selected(ToolchainChoice.NODE, wanted);
     }
@@ -69,7 +75,7 @@ record ToolchainSelection(
     /** An image changes how the result runs, so that must not depend on a node that is silent, drained or short of disk. */
     private boolean isLacking(List<ToolchainNeed> wanted) {
         List<BuildOffer> all = offers.apply(BuildNeeds.Method.NODE_TOOLCHAIN);
-        return all.size() >= nodeCount && all.stream().noneMatch(offer -> BuildPlacement.mayMeet(offer, wanted));
+        return all.size() >= nodeCount && all.stream().noneMatch(offer -> BuildPlacement.mayMeet(offer, withTools(wanted)));
     }
 
     private boolean hasNode(Selected selected) {

@@ -71,7 +71,7 @@ public record ToolchainBuild(ImagePulls pulls, ImageStore store, ImageStore.Send
                             ", or add " + one.image() + " to it with 'lazuli toolchain official on'").orElse(""));
                 }
             }
-            for (Companion tool : choice.official() ? official.toolsBeside(languages.getFirst()) : List.<Companion>of()) {
+            for (Companion tool : choice.official() ? official.companionsBeside(languages.getFirst()) : List.<Companion>of()) {
                 add(tool, companions);
             }
             shell.build(plan, workspace.cache(cacheKind.toString()));
@@ -96,6 +96,17 @@ public record ToolchainBuild(ImagePulls pulls, ImageStore store, ImageStore.Send
         ImageOptions pulled = fetch(companion.image(), "the build takes " + companion.name() + " from this official image");
         open.put(companion, workspace.host().containers().open(sender.project(), pulled));
         return pulled;
+    }
+
+    /** Whether the image can be pulled. If not, the log has the cause. */
+    public boolean canPull(String reference) throws InterruptedException {
+        try {
+            pull(reference, "the build looks for another toolchain");
+            return true;
+        } catch (BuildFailure e) {
+            workspace.say("lazuli: warning: " + e.getMessage());
+            return false;
+        }
     }
 
     /** @param origin tells in a failure why the build needs this image */

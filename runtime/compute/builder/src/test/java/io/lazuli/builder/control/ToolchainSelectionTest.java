@@ -19,6 +19,7 @@ class ToolchainSelectionTest {
 
     private final List<ToolchainApi.InImage> listed = new ArrayList<>();
     private final List<BuildOffer> nodes = new ArrayList<>(List.of(node("", "20.1.0")));
+    private List<ToolchainNeed> tools = List.of();
     private boolean official = true;
     private String imageProblem = "";
     private int silentNodes;
@@ -84,6 +85,20 @@ class ToolchainSelectionTest {
         assertEquals("", selection().advice(needs("22", "24")));
     }
 
+    @Test
+    void aNodeWithTheLanguageButWithoutTheRecipesToolLeavesTheBuildToTheOfficialImage() {
+        tools = List.of(ToolchainNeed.any(OfficialImages.probed("composer").orElseThrow()));
+        nodes.set(0, new BuildOffer("a", "", false, Map.of("node", List.of("26.1.0"), "composer", List.of())));
+        assertEquals(ToolchainChoice.ofOfficial("node:26"), select("*").choice());
+
+        official = false;
+        assertEquals(new ToolchainSelection.Selected(ToolchainChoice.NODE, needs("*")), select("*"));
+
+        official = true;
+        nodes.add(new BuildOffer("b", "", false, Map.of("node", List.of("26.1.0"), "composer", List.of("1"))));
+        assertEquals(List.of("b"), BuildPlacement.candidates(nodes, select("*").ofNode(), List.of(), List.of()));
+    }
+
     private void list(String version) {
         listed.add(new ToolchainApi.InImage("node", version, "own:" + version));
     }
@@ -93,7 +108,7 @@ class ToolchainSelectionTest {
     }
 
     private ToolchainSelection selection() {
-        return new ToolchainSelection(new ToolchainList(listed, official), OfficialImages.of(path -> false),
+        return new ToolchainSelection(new ToolchainList(listed, official), OfficialImages.of(path -> false), tools,
                 method -> method == BuildNeeds.Method.NODE_TOOLCHAIN ? nodes : List.of(node(imageProblem)),
                 nodes.size() + silentNodes);
     }
