@@ -7,6 +7,7 @@ public enum Name {
     DEPLOYMENT("a deployment", Name.LABEL, Name.LABEL_RULE),
     PROJECT("a project", Name.LABEL, Name.LABEL_RULE),
     ROLE("a role", Name.LABEL, Name.LABEL_RULE),
+    JOB("a job", Name.LABEL, Name.LABEL_RULE),
     /** The role in the address of a volume. */
     VOLUME_ROLE("a role", VolumeApi.SHARED_ROLE + "|" + Name.LABEL, Name.LABEL_RULE),
     VOLUME("a volume", Name.LABEL, Name.LABEL_RULE),

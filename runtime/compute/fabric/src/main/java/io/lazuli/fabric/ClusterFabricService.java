@@ -5,6 +5,7 @@ import static io.lazuli.fabric.FabricActors.answering;
 import io.lazuli.api.Caller;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Resource;
+import io.lazuli.fabric.api.AddedJobService;
 import io.lazuli.fabric.api.BuildChange;
 import io.lazuli.fabric.api.CustomHost;
 import io.lazuli.fabric.api.DeclaredVolumes;
@@ -284,6 +285,11 @@ final class ClusterFabricService implements FabricService {
     @Override
     public JobService jobs() {
         return jobs;
+    }
+
+    @Override
+    public AddedJobService addedJobs() {
+        return new ClusterAddedJobService(actors, jobs);
     }
 
     @Override

@@ -55,7 +55,7 @@ record ClusterRestoreService(FabricActors actors, FabricSettings settings, Packa
                 .thenCompose(checked -> register(name, checked).thenCompose(registered -> history(saved, checked))
                         .thenCompose(history -> actors.change(name, new DeploymentRequest.Restore(
                                 requestId, checked.roles(), saved.createdAtMillis(), history, saved.missingSettings(),
-                                BuildChange.of(saved.buildOptions().asEdit()), saved.maintenance()))))
+                                BuildChange.of(saved.buildOptions().asEdit()), saved.maintenance(), saved.addedJobs()))))
                 .thenApply(state -> null));
     }
 
@@ -67,6 +67,8 @@ record ClusterRestoreService(FabricActors actors, FabricSettings settings, Packa
                 .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature()).thenApply(level -> checked))
                 .thenCompose(checked -> !saved.maintenance() ? CompletableFuture.completedStage(checked)
                         : actors.reached(FormatLevel.GATEWAY, ClusterTrafficService.FEATURE).thenApply(level -> checked))
+                .thenCompose(checked -> saved.addedJobs().isEmpty() ? CompletableFuture.completedStage(checked)
+                        : actors.reached(FormatLevel.RECIPES, ClusterAddedJobService.FEATURE).thenApply(level -> checked))
                 .thenCompose(checked -> !saved.isUnreleased() ? CompletableFuture.completedStage(checked)
                         : actors.reached(FormatLevel.ATTRIBUTES, "versions whose jobs have failed").thenApply(level -> checked))
                 .thenCompose(checked -> !saved.usesBuilds() ? CompletableFuture.completedStage(checked)

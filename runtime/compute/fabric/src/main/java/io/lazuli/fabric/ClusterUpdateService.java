@@ -26,6 +26,7 @@ import io.lazuli.fabric.api.UpdateService.CurrentRole;
 import io.lazuli.fabric.api.UpdateService.IfExists;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.ControllerReply;
+import io.lazuli.fabric.deployment.AddedJobRules;
 import io.lazuli.fabric.deployment.BuildLedger;
 import io.lazuli.fabric.deployment.CallableRoles;
 import io.lazuli.fabric.deployment.DeploymentRequest;
@@ -237,7 +238,8 @@ final class ClusterUpdateService implements UpdateService {
         return withState(name, state -> preparer.currentOverrides(state)
                 .thenCompose(current -> preparer.prepare(state, Cause.DEPLOY, packageDigest, current, change))
                 .thenCompose(checked -> packageWarnings.storedTypes(state, checked.spec()).thenApply(warnings ->
-                        new Comparison(RoleValues.differences(state.latest().spec(), checked.spec()), warnings))));
+                        new Comparison(RoleValues.differences(state.latest().spec(), checked.spec()), Stream.concat(
+                                warnings.stream(), AddedJobRules.warnings(state, checked.roles()).stream()).toList()))));
     }
 
     @Override
@@ -357,11 +359,15 @@ final class ClusterUpdateService implements UpdateService {
     public CompletionStage<Map<String, SecretRef>> secretsOfRun(String name, String role, Map<String, String> names) {
         Map<String, SecretRef> wanted = new HashMap<>();
         names.forEach((key, secret) -> wanted.put(key, new SecretRef(secret, Overrides.UNPINNED)));
-        Change change = new Change("", Overrides.ofSecrets(Map.of(role, wanted)), Set.of(), false, UpdatePolicy.DEFAULT);
-        return withState(name, state -> preparer.currentOverrides(state)
-                .thenCompose(current -> preparer.prepare(state, Cause.SET, state.packageDigest(), current, change))
-                .thenApply(checked -> names.keySet().stream()
-                        .collect(Collectors.toMap(key -> key, checked.overrides().secrets().get(role)::get))));
+        return withState(name, state -> {
+            String owner = state.addedJob(role).flatMap(job -> job.roleIn(state.latest().roles())).map(RoleSpec::name)
+                    .orElse(role);
+            Change change = new Change("", Overrides.ofSecrets(Map.of(owner, wanted)), Set.of(), false, UpdatePolicy.DEFAULT);
+            return preparer.currentOverrides(state)
+                    .thenCompose(current -> preparer.prepare(state, Cause.SET, state.packageDigest(), current, change))
+                    .thenApply(checked -> names.keySet().stream()
+                            .collect(Collectors.toMap(key -> key, checked.overrides().secrets().get(owner)::get)));
+        });
     }
 
     private CompletionStage<Accepted> update(DeploymentState state, Cause cause, String digest, Change change) {
@@ -476,7 +482,11 @@ final class ClusterUpdateService implements UpdateService {
         if (cause == Cause.STAGE) {
             VolumeAdmission.checkStaging(state.roles(), checked.roles());
         }
-        List<String> paused = RoleValues.pausedRules(state.name(), checked.spec(), change);
+        if (cause == Cause.DEPLOY || cause == Cause.STAGE) {
+            AddedJobRules.requireFit(state, checked.roles());
+        }
+        List<String> paused = Stream.concat(RoleValues.pausedRules(state.name(), checked.spec(), change).stream(),
+                AddedJobRules.warnings(state, checked.roles()).stream()).toList();
         List<String> idle = cause == Cause.SET && change.unset().isEmpty() && !change.reset() ? List.of()
                 : ProcfileCounts.warnings(state.name(), state.latest().spec(), checked.spec());
         List<String> overridden = IneffectiveSettings.overridden(checked.roles(), change);

@@ -1,9 +1,11 @@
 package io.lazuli.fabric;
 
+import io.lazuli.fabric.api.AddedJob;
 import io.lazuli.fabric.api.JobService;
 import io.lazuli.fabric.api.Work;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.ControllerReply;
+import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.job.JobReply;
 import io.lazuli.fabric.job.JobRequest;
 import io.lazuli.kernel.wire.WireCatalog;
@@ -27,6 +29,9 @@ public final class FabricJobWireCatalog implements WireCatalog {
                 .message(1922, JobService.RunInfo.class)
                 .message(1923, JobService.JobInfo.class)
                 .message(1924, JobService.JobList.class)
+                .message(1925, AddedJob.class)
+                .message(1926, DeploymentRequest.AddJob.class)
+                .message(1927, DeploymentRequest.RemoveJob.class)
                 .message(1930, Controller.ListWork.class)
                 .message(1931, ControllerReply.WorkListed.class)
                 .message(1932, Work.class)

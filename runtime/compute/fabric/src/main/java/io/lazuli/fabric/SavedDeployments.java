@@ -47,7 +47,7 @@ public final class SavedDeployments {
                 .ended(unreleased.isPresent() ? HistoryEntry.Outcome.FAILED : HistoryEntry.Outcome.SUCCEEDED, ""));
         return Optional.of(new SavedDeployment(state.createdAtMillis(), withoutRestarted(versions), state.missingSettings(),
                 current.databases().stream().map(DatabaseRef::database).distinct().toList(), BuildLedger.of(state).options(),
-                state.traffic().maintenance()));
+                state.traffic().maintenance(), state.addedJobs()));
     }
 
     /** A backup does not mark restarts. So each takes the place of the version before it, or a rollback would change nothing. */

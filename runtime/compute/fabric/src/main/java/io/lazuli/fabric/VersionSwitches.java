@@ -14,6 +14,7 @@ import io.lazuli.fabric.api.UpdateService.Effect;
 import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.ControllerReply;
+import io.lazuli.fabric.deployment.AddedJobRules;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DesiredCopy;
@@ -194,7 +195,7 @@ record VersionSwitches(ClusterUpdateService updates, VersionPreparer preparer, F
                 : ClusterUpdateService.withWarnings(packageWarnings.storedTypes(name, state.current().spec(), target.spec()),
                         updates.ask(name, swap, change))
                         .thenApply(accepted -> accepted.warning(lost.warnings()).warning(lostLogins)
-                        .warning(NetworkChanges.warnings(state.roles(), next))
+                        .warning(NetworkChanges.warnings(state.roles(), next)).warning(AddedJobRules.warnings(state, next))
                         .warning(RemovedRoles.warnings(name, state.roles(), state.current().overrides(), next))));
     }
 

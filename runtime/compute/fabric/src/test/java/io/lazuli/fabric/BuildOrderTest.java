@@ -177,7 +177,8 @@ class BuildOrderTest {
         List<HistoryEntry> history = state.versions().history();
         state = DeploymentState.absent("shop");
         BuildChange earlier = open();
-        ask(new DeploymentRequest.Restore("restore", ROLES, 0, history, List.of(), BuildChange.of(OPTIONS.asEdit()), false));
+        ask(new DeploymentRequest.Restore("restore", ROLES, 0, history, List.of(), BuildChange.of(OPTIONS.asEdit()), false,
+                List.of()));
         assertEquals(57, BuildLedger.of(state).highestBuild());
         assertEquals(OUTDATED, change(Cause.DEPLOY, "b", earlier));
     }

@@ -57,7 +57,7 @@ class GatewayLevelTest {
     private static SavedDeployment saved(String digest, Overrides overrides, boolean maintenance) {
         HistoryEntry version = new HistoryEntry(
                 1, HistoryEntry.Cause.DEPLOY, digest, overrides, List.of("id"), 0, HistoryEntry.Outcome.SUCCEEDED, "");
-        return new SavedDeployment(0, List.of(version), List.of(), List.of(), BuildOptions.NONE, maintenance);
+        return new SavedDeployment(0, List.of(version), List.of(), List.of(), BuildOptions.NONE, maintenance, List.of());
     }
 
     private static void assertWaits(String feature, CompletionStage<?> request) {

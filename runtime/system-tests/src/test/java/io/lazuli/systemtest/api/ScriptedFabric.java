@@ -2,6 +2,8 @@ package io.lazuli.systemtest.api;
 
 import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.entity.EntityOperations;
+import io.lazuli.fabric.api.AddedJob;
+import io.lazuli.fabric.api.AddedJobService;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
@@ -103,6 +105,7 @@ record ScriptedFabric(Script script) {
                 "rebalancing", new Rebalancing(3, Rebalancing.State.IDLE, "", List.of(
                         new Rebalancing.Move(WEB_0, "node-1", "node-2", "node-1 ran 3 instances, node-2 ran 0", 9, "")),
                         List.of(new Rebalancing.Staying("shop/counter", "it has 'rebalance = false'")))));
+        replies.put("addedJobs", addedJobs());
         return script.fake(FabricService.class, replies);
     }
 
@@ -154,6 +157,13 @@ record ScriptedFabric(Script script) {
         replies.put("config", (Reply) given -> !given[0].equals("scaled") ? config
                 : new UpdateService.Config(2, List.of(), Map.of(), Map.of("web", Map.of("scale.cpu-percent", "50"))));
         return script.fake(UpdateService.class, replies);
+    }
+
+    private AddedJobService addedJobs() {
+        return script.fake(AddedJobService.class, Map.of("remove", List.of(8), "add", (Reply) given -> {
+            AddedJob job = ((AddedJob) given[1]).withRole("web");
+            return new JobInfo(job.name(), job.options(), false, 400, false, Optional.of(job), Optional.empty());
+        }));
     }
 
     private JobService jobs() {

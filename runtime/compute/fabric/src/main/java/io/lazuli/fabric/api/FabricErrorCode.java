@@ -56,5 +56,8 @@ public enum FabricErrorCode {
     /** Other code has been chosen since the build began. */
     BUILD_OUTDATED,
     /** A route has a wildcard that is not granted to the project. */
-    WILDCARD_NOT_GRANTED
+    WILDCARD_NOT_GRANTED,
+    JOB_NOT_FOUND,
+    /** A job cannot be added or removed, or a package does not fit an added job. */
+    JOB_REFUSED
 }

@@ -118,6 +118,8 @@ public interface FabricService {
 
     JobService jobs();
 
+    AddedJobService addedJobs();
+
     RestoreService restores();
 
     TrafficService traffic();

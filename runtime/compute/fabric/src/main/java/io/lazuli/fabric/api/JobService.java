@@ -6,6 +6,7 @@ import io.lazuli.spec.role.JobOptions;
 import io.lazuli.spec.role.SecretRef;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.Address;
@@ -29,7 +30,7 @@ public interface JobService {
     /** Stops the run, or the retry that has taken its place. Completes with that run when the wish is stored. */
     CompletionStage<RunInfo> stop(String deployment, String role, int number);
 
-    /** The jobs of the current version, and the runs that are kept, oldest first. */
+    /** The jobs of the current version, then the added ones, and the runs that are kept, oldest first. */
     CompletionStage<JobList> list(String deployment);
 
     /** The run and a page of its log. The log is complete when the run has ended and the page is empty. */
@@ -68,12 +69,25 @@ public interface JobService {
     record RunLocation(RunInfo run, long generation, Optional<Address> node) {}
 
     /**
-     * One role of kind job.
+     * One role of kind job, or an added job.
      *
      * @param nextMillis the first scheduled time without a run; 0 without a schedule
      * @param overdue whether that time has passed, and the job waits for other runs
+     * @param suspension why an added job cannot run with the current version
      */
-    record JobInfo(String role, JobOptions options, boolean beforeUpdate, long nextMillis, boolean overdue) {}
+    record JobInfo(String role, JobOptions options, boolean beforeUpdate, long nextMillis, boolean overdue,
+            Optional<AddedJob> added, Optional<String> suspension) {
+
+        public JobInfo {
+            // A node of an earlier version sends none.
+            added = Objects.requireNonNullElse(added, Optional.empty());
+            suspension = Objects.requireNonNullElse(suspension, Optional.empty());
+        }
+
+        public JobInfo(String role, JobOptions options, boolean beforeUpdate, long nextMillis, boolean overdue) {
+            this(role, options, beforeUpdate, nextMillis, overdue, Optional.empty(), Optional.empty());
+        }
+    }
 
     /**
      * See {@link #list}.

@@ -11,11 +11,12 @@ import java.util.List;
  */
 public record SavedDeployment(
         long createdAtMillis, List<HistoryEntry> versions, List<String> missingSettings, List<String> databases,
-        BuildOptions buildOptions, boolean maintenance) {
+        BuildOptions buildOptions, boolean maintenance, List<AddedJob> addedJobs) {
 
     public SavedDeployment {
         versions = List.copyOf(versions);
         missingSettings = missingSettings.stream().distinct().sorted().toList();
+        addedJobs = List.copyOf(addedJobs);
     }
 
     /** Whether a release without builds would lose a part of it. */

@@ -10,6 +10,7 @@ import io.lazuli.fabric.api.BuildOrigin;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.SavedDeployment;
+import io.lazuli.fabric.durable.AddedJobFormat;
 import io.lazuli.kernel.config.Secrets;
 import io.lazuli.spec.role.SecretRef;
 import java.time.Instant;
@@ -35,6 +36,7 @@ public final class DeploymentJson {
     private static final String VERSIONS_WITH_IMAGES = "versionsWithImages";
     private static final String VERSIONS_WITH_BUILDS = "versionsWithBuilds";
     private static final String VERSIONS_WITH_GATEWAY = "versionsWithGateway";
+    private static final String VERSIONS_WITH_JOBS = "versionsWithJobs";
     private static final String VERSIONS_WITH_UNRELEASED = "versionsWithUnreleased";
 
     private DeploymentJson() {}
@@ -48,6 +50,7 @@ public final class DeploymentJson {
             properties.put("createdAt", Instant.ofEpochMilli(deployment.createdAtMillis()).toString());
             deployment.versions().forEach(version -> write(versions.addObject(), secrets, version));
             BuildOptionsJson.write(properties, secrets, deployment.buildOptions());
+            AddedJobFormat.write(properties, deployment.addedJobs());
             if (deployment.maintenance()) {
                 properties.put(MAINTENANCE, true);
             }
@@ -80,14 +83,19 @@ public final class DeploymentJson {
         item.properties().set(VERSIONS_WITH_GATEWAY, item.properties().remove(fieldOfVersions(item)));
     }
 
+    /** The same for a release without added jobs. It must come after those above. */
+    static void keepFromReleasesWithoutAddedJobs(Item item) {
+        item.properties().set(VERSIONS_WITH_JOBS, item.properties().remove(fieldOfVersions(item)));
+    }
+
     /** An earlier release refuses the item then. It would start the version without its jobs. This must come last. */
     static void markUnreleased(Item item) {
         item.properties().set(VERSIONS_WITH_UNRELEASED, item.properties().remove(fieldOfVersions(item)));
     }
 
     private static String fieldOfVersions(Item item) {
-        return Stream.of(VERSIONS_WITH_UNRELEASED, VERSIONS_WITH_GATEWAY, VERSIONS_WITH_BUILDS, VERSIONS_WITH_IMAGES,
-                VERSIONS_WITH_NETWORK).filter(item.properties()::has).findAny().orElse("versions");
+        return Stream.of(VERSIONS_WITH_UNRELEASED, VERSIONS_WITH_JOBS, VERSIONS_WITH_GATEWAY, VERSIONS_WITH_BUILDS,
+                VERSIONS_WITH_IMAGES, VERSIONS_WITH_NETWORK).filter(item.properties()::has).findAny().orElse("versions");
     }
 
     private static void write(ObjectNode json, ObjectNode secrets, HistoryEntry version) {
@@ -138,7 +146,8 @@ public final class DeploymentJson {
         }
         return versions.isEmpty() ? Optional.empty()
                 : Optional.of(new SavedDeployment(millis(item.properties().required("createdAt")), versions, missing, List.of(),
-                        BuildOptionsJson.read(item), item.properties().path(MAINTENANCE).asBoolean()));
+                        BuildOptionsJson.read(item), item.properties().path(MAINTENANCE).asBoolean(),
+                        AddedJobFormat.read(item.properties())));
     }
 
     private static long millis(JsonNode time) {

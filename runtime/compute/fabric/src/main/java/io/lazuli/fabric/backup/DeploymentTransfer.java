@@ -154,6 +154,9 @@ public final class DeploymentTransfer implements ItemTransfer {
         if (state.traffic().maintenance()) {
             DeploymentJson.keepFromReleasesWithoutGatewayRules(item);
         }
+        if (!state.addedJobs().isEmpty()) {
+            DeploymentJson.keepFromReleasesWithoutAddedJobs(item);
+        }
         if (SavedDeployments.of(state).filter(SavedDeployment::isUnreleased).isPresent()) {
             DeploymentJson.markUnreleased(item);
         }

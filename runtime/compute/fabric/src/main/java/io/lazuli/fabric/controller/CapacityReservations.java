@@ -92,7 +92,8 @@ final class CapacityReservations {
 
     private static boolean hasSizedJob(DeploymentState state) {
         return state.phase() == DeploymentState.Phase.ACTIVE && state.allVersions().flatMap(version -> version.roles().stream())
-                .anyMatch(role -> role.kind() == RoleKind.JOB && role.options().sizing().resources().isSet());
+                .anyMatch(role -> role.options().sizing().resources().isSet() && (role.kind() == RoleKind.JOB
+                        || state.addedJobs().stream().anyMatch(job -> job.role().equals(role.name()))));
     }
 
     /** A copy that stops since before this controller counts as one of the current version. @param state may be null */

@@ -50,8 +50,8 @@ record FailureTolerance(Set<String> readyRoles) {
      * it must have no Ready role, no schedule and no volume.
      */
     DeploymentRequest applyTo(DeploymentRequest request, DeploymentState state) {
-        boolean losesNothing = readyRoles.isEmpty() && state.roles().stream()
-                .allMatch(role -> role.options().job().schedule().isEmpty() && role.ownVolumes().isEmpty());
+        boolean losesNothing = readyRoles.isEmpty() && state.scheduledJobs().isEmpty() && state.roles().stream()
+                .allMatch(role -> role.ownVolumes().isEmpty());
         return request instanceof DeploymentRequest.AbortUpdate abort && losesNothing
                 && state.migrating().filter(next -> next.number() == abort.version()).isPresent()
                 ? keep(state, abort.error()) : request;

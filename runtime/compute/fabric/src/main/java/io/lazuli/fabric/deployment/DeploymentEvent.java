@@ -1,5 +1,6 @@
 package io.lazuli.fabric.deployment;
 
+import io.lazuli.fabric.api.AddedJob;
 import io.lazuli.fabric.api.BuildOrigin;
 import io.lazuli.fabric.api.DurableRecord;
 import io.lazuli.fabric.api.HistoryEntry;
@@ -35,11 +36,11 @@ public sealed interface DeploymentEvent extends DurableRecord {
      */
     record Restored(
             String requestId, List<RoleSpec> roles, long createdAtMillis, List<HistoryEntry> history,
-            List<String> missingSettings, boolean maintenance) implements DeploymentEvent {
+            List<String> missingSettings, boolean maintenance, List<AddedJob> addedJobs) implements DeploymentEvent {
 
         public Restored(String requestId, List<RoleSpec> roles, long createdAtMillis, List<HistoryEntry> history,
                 List<String> missingSettings) {
-            this(requestId, roles, createdAtMillis, history, missingSettings, false);
+            this(requestId, roles, createdAtMillis, history, missingSettings, false, List.of());
         }
     }
 
@@ -136,6 +137,9 @@ public sealed interface DeploymentEvent extends DurableRecord {
 
     /** From the format level {@code GATEWAY} on. */
     record TrafficChanged(TrafficState traffic, long atMillis) implements DeploymentEvent {}
+
+    /** It has all added jobs of the deployment. From the format level {@code RECIPES} on. */
+    record AddedJobsChanged(List<AddedJob> jobs, long atMillis) implements DeploymentEvent {}
 
     /** All instances have stopped, and the name can be deployed again. */
     record Removed(long atMillis) implements DeploymentEvent {}

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.deployment;
 
+import io.lazuli.fabric.api.AddedJob;
 import io.lazuli.fabric.api.BuildChange;
 import io.lazuli.fabric.api.BuildOptions;
 import io.lazuli.fabric.api.HistoryEntry;
@@ -105,15 +106,18 @@ public sealed interface DeploymentRequest extends WireMessage {
     /** Creates it stopped. This and the next from the format level {@code BACKUPS} on. */
     record Restore(
             String requestId, List<RoleSpec> roles, long createdAtMillis, List<HistoryEntry> history,
-            List<String> missingSettings, BuildChange build, boolean maintenance) implements DeploymentRequest {
+            List<String> missingSettings, BuildChange build, boolean maintenance, List<AddedJob> addedJobs)
+            implements DeploymentRequest {
 
         public Restore {
             build = BuildChange.orNone(build);
+            // A node of an earlier version sends none.
+            addedJobs = addedJobs == null ? List.of() : List.copyOf(addedJobs);
         }
 
         public Restore(String requestId, List<RoleSpec> roles, long createdAtMillis, List<HistoryEntry> history,
                 List<String> missingSettings) {
-            this(requestId, roles, createdAtMillis, history, missingSettings, BuildChange.NONE, false);
+            this(requestId, roles, createdAtMillis, history, missingSettings, BuildChange.NONE, false, List.of());
         }
     }
 
@@ -191,6 +195,13 @@ public sealed interface DeploymentRequest extends WireMessage {
 
     /** @param staged the version that was checked; no other gets a share */
     record SetStagedShare(int staged, int percent) implements TrafficRequest {}
+
+    /** From the format level {@code RECIPES} on. */
+    sealed interface AddedJobRequest extends DeploymentRequest {}
+
+    record AddJob(AddedJob job) implements AddedJobRequest {}
+
+    record RemoveJob(String name) implements AddedJobRequest {}
 
     record Get() implements DeploymentRequest {}
 }

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.deployment;
 
+import io.lazuli.fabric.api.AddedJob;
 import io.lazuli.fabric.api.BuildOrigin;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.HistoryEntry;
@@ -63,12 +64,14 @@ import java.util.stream.Stream;
  * @param missingSettings keys of {@link Overrides} that a restore has left out, and that were not set since; only while stopped
  * @param tenure outlives a removal, unless that purges ({@link ProjectAssignment})
  * @param traffic its share ends with the staged version, and so with the start of any update or swap
+ * @param addedJobs in the order of their names
  */
 public record DeploymentState(
         Phase phase, long revision, String name, String requestId, String packageDigest, long createdAtMillis,
         long deployedRevision, List<RoleSpec> roles, Map<String, Long> restarts, Map<String, List<EndedNode>> endedNodes,
         Versions versions, Disposal disposal, boolean stopped, List<String> missingSettings, Tenure tenure,
-        Autoscaling autoscaling, Optional<BuildLedger> builds, TrafficState traffic) implements WireMessage {
+        Autoscaling autoscaling, Optional<BuildLedger> builds, TrafficState traffic, List<AddedJob> addedJobs)
+        implements WireMessage {
 
     public enum Phase { ABSENT, ACTIVE, REMOVING }
 
@@ -98,6 +101,7 @@ public record DeploymentState(
         tenure = tenure == null ? Tenure.implied(revision) : tenure;
         autoscaling = autoscaling == null ? Autoscaling.NONE : autoscaling;
         builds = Objects.requireNonNullElse(builds, Optional.empty());
+        addedJobs = addedJobs == null ? List.of() : List.copyOf(addedJobs);
         if (versions == null) {
             // A removed deployment that is being purged has no package.
             versions = phase == Phase.ABSENT || packageDigest.isEmpty() ? Versions.NONE
@@ -113,7 +117,7 @@ public record DeploymentState(
 
     private static DeploymentState absent(String name, long revision, Tenure tenure) {
         return new DeploymentState(Phase.ABSENT, revision, name, "", "", 0, 0, List.of(), Map.of(), Map.of(), Versions.NONE,
-                Disposal.KEEP, false, List.of(), tenure, Autoscaling.NONE, Optional.empty(), TrafficState.LIVE);
+                Disposal.KEEP, false, List.of(), tenure, Autoscaling.NONE, Optional.empty(), TrafficState.LIVE, List.of());
     }
 
     public Decision decide(DeploymentRequest request, int maxInstancesPerRole, long nowMillis) {
@@ -121,7 +125,8 @@ public record DeploymentState(
             case DeploymentRequest.Deploy deploy -> deploy(deploy, nowMillis);
             case DeploymentRequest.Restore restore -> phase == Phase.ABSENT
                     ? Decision.persist(new DeploymentEvent.Restored(restore.requestId(), restore.roles(),
-                            restore.createdAtMillis(), restore.history(), restore.missingSettings(), restore.maintenance()))
+                            restore.createdAtMillis(), restore.history(), restore.missingSettings(), restore.maintenance(),
+                            restore.addedJobs()))
                     : taken(restore.requestId());
             case DeploymentRequest.SetStopped wanted ->
                     phase == Phase.ACTIVE ? StopRules.decide(this, wanted.stopped(), nowMillis) : notFound();
@@ -151,6 +156,8 @@ public record DeploymentState(
             case DeploymentRequest.ChangeBuilds wanted -> phase == Phase.ACTIVE ? Decision.nothing() : notFound();
             case DeploymentRequest.TrafficRequest wanted ->
                     phase == Phase.ACTIVE ? TrafficRules.decide(this, wanted, nowMillis) : notFound();
+            case DeploymentRequest.AddedJobRequest wanted ->
+                    phase == Phase.ACTIVE ? AddedJobRules.decide(this, wanted, nowMillis) : notFound();
             case DeploymentRequest.Get get -> Decision.nothing();
         };
     }
@@ -237,9 +244,10 @@ public record DeploymentState(
             case Deployed e -> new DeploymentState(
                     Phase.ACTIVE, next, name, e.requestId(), e.packageDigest(), e.atMillis(), next, e.roles(),
                     Map.of(), Map.of(), Versions.first(e.requestId(), e.packageDigest(), e.overrides(), e.atMillis()), disposal,
-                    false, List.of(), tenure.heldBy(tenancy()), Autoscaling.NONE, Optional.empty(), TrafficState.LIVE);
+                    false, List.of(), tenure.heldBy(tenancy()), Autoscaling.NONE, Optional.empty(), TrafficState.LIVE, List.of());
             case DeploymentEvent.Restored e -> restored(e, next);
             case DeploymentEvent.TrafficChanged e -> withTraffic(e.traffic());
+            case DeploymentEvent.AddedJobsChanged e -> withAddedJobs(e.jobs());
             case DeploymentEvent.StoppedChanged e -> AutoCounts.stopped(this, e.stopped());
             case DeploymentEvent.AutoScaled e -> AutoCounts.apply(this, e);
             case DeploymentEvent.RuleResumed e -> AutoCounts.resumed(this, e.role());
@@ -258,11 +266,11 @@ public record DeploymentState(
             case DeploymentEvent.UpdateStarted e when phase == Phase.ABSENT -> new DeploymentState(
                     Phase.ACTIVE, revision, name, e.requestId(), e.update().target().packageDigest(), e.atMillis(), next, List.of(),
                     Map.of(), Map.of(), Versions.NONE, disposal, false, List.of(), tenure.heldBy(tenancy()),
-                    Autoscaling.NONE, Optional.empty(), TrafficState.LIVE).apply(e);
+                    Autoscaling.NONE, Optional.empty(), TrafficState.LIVE, List.of()).apply(e);
             case DeploymentEvent.UpdateEvent e -> new UpdateTransitions(this).apply(e);
             case RemovalRequested e -> new DeploymentState(
                     Phase.REMOVING, next, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts, endedNodes,
-                    versions, e.disposal(), stopped, missingSettings, tenure, autoscaling, builds, traffic);
+                    versions, e.disposal(), stopped, missingSettings, tenure, autoscaling, builds, traffic, addedJobs);
             case Removed e ->
                     absent(name, next, disposal == Disposal.PURGE ? new Tenure(Tenancy.DEFAULT, revision, false) : tenure);
         };
@@ -277,20 +285,38 @@ public record DeploymentState(
         return new DeploymentState(
                 Phase.ACTIVE, next, name, event.requestId(), last.packageDigest(), event.createdAtMillis(), next,
                 unreleased ? List.of() : event.roles(), Map.of(), Map.of(), known, disposal, true, event.missingSettings(),
-                tenure.heldBy(tenancy()), Autoscaling.NONE, Optional.empty(), new TrafficState(event.maintenance(), 0));
+                tenure.heldBy(tenancy()), Autoscaling.NONE, Optional.empty(), new TrafficState(event.maintenance(), 0),
+                event.addedJobs());
     }
 
     private DeploymentState withBuilds(BuildLedger ledger, BuildOrigin origin) {
         return new DeploymentState(
                 phase, revision + 1, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts,
                 endedNodes, origin.exists() ? versions.withLastEntry(entry -> entry.withOrigin(origin)) : versions, disposal,
-                stopped, missingSettings, tenure, autoscaling, Optional.of(ledger), traffic);
+                stopped, missingSettings, tenure, autoscaling, Optional.of(ledger), traffic, addedJobs);
     }
 
     private DeploymentState withTraffic(TrafficState other) {
         return new DeploymentState(
                 phase, revision + 1, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts,
-                endedNodes, versions, disposal, stopped, missingSettings, tenure, autoscaling, builds, other);
+                endedNodes, versions, disposal, stopped, missingSettings, tenure, autoscaling, builds, other, addedJobs);
+    }
+
+    private DeploymentState withAddedJobs(List<AddedJob> others) {
+        return new DeploymentState(
+                phase, revision + 1, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts,
+                endedNodes, versions, disposal, stopped, missingSettings, tenure, autoscaling, builds, traffic, others);
+    }
+
+    /** The names of the jobs with a schedule that can run with the current version. */
+    public List<String> scheduledJobs() {
+        return Stream.concat(roles.stream().filter(role -> !role.options().job().schedule().isEmpty()).map(RoleSpec::name),
+                addedJobs.stream().filter(job -> !job.options().schedule().isEmpty() && job.roleIn(roles).isPresent())
+                        .map(AddedJob::name)).toList();
+    }
+
+    public Optional<AddedJob> addedJob(String job) {
+        return addedJobs.stream().filter(any -> any.name().equals(job)).findAny();
     }
 
     /** All instances start anew. Copies of two versions need two new generations, which the revision must cover. */
@@ -302,7 +328,7 @@ public record DeploymentState(
         return new DeploymentState(
                 phase, revision + 2, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarted.restarts,
                 restarted.endedNodes, restarted.versions, disposal, stopped, missingSettings, tenure.heldBy(other), autoscaling,
-                builds, traffic);
+                builds, traffic, addedJobs);
     }
 
     public Tenancy tenancy() {
@@ -347,14 +373,15 @@ public record DeploymentState(
         return new DeploymentState(
                 phase, revision + 1, name, requestId, current.packageDigest(), createdAtMillis, deployedRevision, current.roles(),
                 current.generations(), current.endedNodes(), known, disposal, stopped,
-                StopRules.stillMissing(missingSettings, others.unreleased().orElse(current)), tenure, autoscaling, builds, traffic);
+                StopRules.stillMissing(missingSettings, others.unreleased().orElse(current)), tenure, autoscaling, builds,
+                traffic, addedJobs);
     }
 
     /** At the same revision. */
     DeploymentState with(boolean nowStopped, Autoscaling other) {
         return new DeploymentState(
                 phase, revision, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts, endedNodes,
-                versions, disposal, nowStopped, missingSettings, tenure, other, builds, traffic);
+                versions, disposal, nowStopped, missingSettings, tenure, other, builds, traffic, addedJobs);
     }
 
     /** Whether nothing has happened since its creation, except that it has got its {@link BuildLedger}. */

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.deployment;
 
+import io.lazuli.fabric.api.AddedJob;
 import io.lazuli.fabric.api.DeclaredVolumes;
 import io.lazuli.fabric.api.VolumeLayout;
 import io.lazuli.spec.instance.InstanceKey;
@@ -42,6 +43,10 @@ public final class VolumeDeclarations {
                         mount.shared() ? InstanceKey.ofGroup(state.name()) : instance, mount,
                         wanted && !done.getOrDefault(instance, false))));
             }
+        }
+        for (AddedJob job : state.addedJobs()) {
+            Set<String> owners = volumeRoles.getOrDefault(job.role(), Set.of());
+            volumeRoles.computeIfAbsent(job.name(), name -> new HashSet<>()).addAll(owners);
         }
         return new DeclaredVolumes(
                 state.tenure().project(), state.createdAtMillis(), active, declarations, volumeRoles, layout(state));

@@ -52,6 +52,7 @@ final class DurableFormat {
             case DeploymentEvent.StoppedChanged e -> "stopped-changed/1";
             case DeploymentEvent.BuildsChanged e -> "builds-changed/1";
             case DeploymentEvent.TrafficChanged e -> "traffic-changed/1";
+            case DeploymentEvent.AddedJobsChanged e -> "added-jobs-changed/1";
             case Scaled e -> "scaled/1";
             case DeploymentEvent.AutoScaled e -> "auto-scaled/1";
             case DeploymentEvent.RuleResumed e -> "rule-resumed/1";
@@ -89,6 +90,7 @@ final class DurableFormat {
             case DeploymentEvent.StoppedChanged e -> json.put("stopped", e.stopped()).put("atMillis", e.atMillis());
             case DeploymentEvent.BuildsChanged e -> BuildFormat.write(json, e);
             case DeploymentEvent.TrafficChanged e -> TrafficFormat.write(json.put("atMillis", e.atMillis()), e.traffic());
+            case DeploymentEvent.AddedJobsChanged e -> AddedJobFormat.write(json.put("atMillis", e.atMillis()), e.jobs());
             case Scaled e -> {
                 json.put("atMillis", e.atMillis());
                 ObjectNode counts = json.putObject("counts");
@@ -135,6 +137,8 @@ final class DurableFormat {
                     new DeploymentEvent.StoppedChanged(field(json, "stopped").asBoolean(), number(json, "atMillis"));
             case "builds-changed/1" -> BuildFormat.changed(json);
             case "traffic-changed/1" -> new DeploymentEvent.TrafficChanged(TrafficFormat.traffic(json), number(json, "atMillis"));
+            case "added-jobs-changed/1" ->
+                    new DeploymentEvent.AddedJobsChanged(AddedJobFormat.read(json), number(json, "atMillis"));
             case "scaled/1" -> new Scaled(counts(field(json, "counts")), number(json, "atMillis"));
             case "auto-scaled/1" -> SizingFormat.autoScaled(json);
             case "rule-resumed/1" -> new DeploymentEvent.RuleResumed(text(json, "role"), number(json, "atMillis"));
@@ -186,6 +190,7 @@ final class DurableFormat {
         SizingFormat.writeAutoscaling(json, s.autoscaling());
         s.builds().ifPresent(ledger -> BuildFormat.writeLedger(json, ledger));
         TrafficFormat.write(json, s.traffic());
+        AddedJobFormat.write(json, s.addedJobs());
     }
 
     private static void disposal(ObjectNode json, Disposal disposal) {
@@ -232,7 +237,7 @@ final class DurableFormat {
                 RoleFormat.read(field(json, "roles")), generations(json), endedNodes(json.path("endedNodes")),
                 json.has("versions") ? UpdateFormat.versions(json.get("versions")) : null, disposal(json),
                 json.path("stopped").asBoolean(), RestoreFormat.missingSettings(json), TenancyFormat.tenure(json),
-                SizingFormat.autoscaling(json), BuildFormat.ledger(json), TrafficFormat.traffic(json));
+                SizingFormat.autoscaling(json), BuildFormat.ledger(json), TrafficFormat.traffic(json), AddedJobFormat.read(json));
     }
 
     /** Optional: there are none in most deployments, and in none that an older version has written. */

@@ -22,6 +22,7 @@ final class RestoreFormat {
         event.history().forEach(entry -> UpdateFormat.writeEntry(history.addObject(), entry));
         event.missingSettings().forEach(json.putArray("missingSettings")::add);
         TrafficFormat.write(json, new TrafficState(event.maintenance(), 0));
+        AddedJobFormat.write(json, event.addedJobs());
     }
 
     static DeploymentEvent.Restored restored(JsonNode json) {
@@ -30,7 +31,7 @@ final class RestoreFormat {
         return new DeploymentEvent.Restored(
                 DurableFormat.text(json, "requestId"), RoleFormat.read(DurableFormat.field(json, "roles")),
                 DurableFormat.number(json, "createdAtMillis"), history, missingSettings(json),
-                TrafficFormat.traffic(json).maintenance());
+                TrafficFormat.traffic(json).maintenance(), AddedJobFormat.read(json));
     }
 
     /** Nothing for a deployment that runs. */

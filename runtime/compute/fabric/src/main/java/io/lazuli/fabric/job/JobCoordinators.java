@@ -184,7 +184,7 @@ public final class JobCoordinators {
         for (DeploymentState deployment : deployments) {
             Optional<JobCoordinatorState> stored = Optional.ofNullable(children.get(deployment.name()))
                     .map(child -> child.stored().get());
-            if (stored.isEmpty() && deployment.roles().stream().anyMatch(role -> !role.options().job().schedule().isEmpty())) {
+            if (stored.isEmpty() && !deployment.scheduledJobs().isEmpty()) {
                 return Optional.empty();
             }
             WorkReview.of(deployment, stored.orElse(JobCoordinatorState.EMPTY), nowMillis).ifPresent(found::add);

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One decision about the jobs of a deployment. Gathers events, and knows the state after them. No actors, no I/O. */
 final class JobPlanner {
@@ -134,7 +135,8 @@ final class JobPlanner {
 
     /** A stopped deployment has no cursors, so its schedules begin anew when it is started. */
     private void followSchedules() {
-        Map<String, ScheduleCursor> cursors = view.jobs().stream()
+        Map<String, ScheduleCursor> cursors = Stream
+                .concat(view.jobs().stream(), AddedJobRoles.ofCurrentVersion(view.deployment()).stream())
                 .filter(job -> !view.deployment().stopped() && !job.options().job().schedule().isEmpty())
                 .collect(Collectors.toMap(RoleSpec::name, this::followSchedule));
         if (!cursors.equals(state.cursors())) {

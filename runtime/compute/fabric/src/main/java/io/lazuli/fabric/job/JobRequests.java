@@ -1,11 +1,13 @@
 package io.lazuli.fabric.job;
 
+import io.lazuli.fabric.api.AddedJob;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.JobService.JobInfo;
 import io.lazuli.fabric.api.JobService.JobList;
 import io.lazuli.fabric.api.JobService.RunCause;
 import io.lazuli.fabric.api.JobService.RunInfo;
 import io.lazuli.fabric.api.JobService.Trigger;
+import io.lazuli.fabric.deployment.AddedJobRules;
 import io.lazuli.fabric.deployment.StopRules;
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.job.JobReply.Refused;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks and answers what users ask. An answer holds once the planner's events are stored. */
 record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
@@ -28,7 +31,8 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
                     find(stop.role(), stop.number(), run -> planner.stop(lastAttempt(run), "it was stopped by hand"));
             case JobRequest.FindRun find -> find(find.role(), find.number(), run -> run);
             case JobRequest.ListJobs list -> new JobReply.Listed(new JobList(
-                    view.jobs().stream().map(this::jobInfo).toList(),
+                    Stream.concat(view.jobs().stream().map(this::jobInfo),
+                            view.deployment().addedJobs().stream().map(this::jobInfo)).toList(),
                     planner.state().runs().stream().map(this::runInfo).toList(),
                     planner.state().active().flatMap(run -> run.role().options().databases().stream()).distinct().toList()));
         };
@@ -40,6 +44,10 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
         }
         Version current = view.deployment().latest();
         Optional<RoleSpec> named = current.role(start.role());
+        Optional<AddedJob> added = view.deployment().addedJob(start.role());
+        if (named.isEmpty() && added.isPresent()) {
+            return startAdded(start, current, added.get());
+        }
         if (named.isEmpty()) {
             String roles = current.roles().stream().map(RoleSpec::name).collect(Collectors.joining(", "));
             return new Refused(FabricErrorCode.ROLE_NOT_FOUND, "deployment '" + view.name() + "' has no role '" + start.role()
@@ -59,8 +67,25 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
         RoleSpec mounted = RunVolumes.ofInstance(named.get(), start.instance());
         RoleSpec role = image ? OneOffs.ofImage(mounted, words)
                 : ownCode ? mounted.withNetwork(NetworkOptions.NONE) : OneOffs.running(mounted, words.getFirst());
-        RunCause cause = new RunCause(Trigger.MANUAL, start.requestId(), ownCode ? words : words.stream().skip(1).toList(),
-                current.number(), nowMillis, 0);
+        return startManual(start, current, role, ownCode ? words : words.stream().skip(1).toList());
+    }
+
+    /** The words of the request follow the job's command. */
+    private JobReply startAdded(JobRequest.StartRun start, Version current, AddedJob job) {
+        Optional<RoleSpec> role = AddedJobRoles.of(job, current.roles(), start.arguments());
+        if (role.isEmpty()) {
+            return new Refused(FabricErrorCode.RUN_REFUSED, "the added job '" + job.name() + "' is suspended, because "
+                    + AddedJobRules.suspension(view.deployment(), job).orElseThrow());
+        }
+        return start.interactive() ? startInteractive(start, current, role.get())
+                : RunVolumes.objection(current, role.get(), start.instance())
+                        .<JobReply>map(why -> new Refused(FabricErrorCode.RUN_REFUSED, why)).orElseGet(() ->
+                                startManual(start, current, RunVolumes.ofInstance(role.get(), start.instance()),
+                                        start.arguments()));
+    }
+
+    private JobReply startManual(JobRequest.StartRun start, Version current, RoleSpec role, List<String> arguments) {
+        RunCause cause = new RunCause(Trigger.MANUAL, start.requestId(), arguments, current.number(), nowMillis, 0);
         return objection(role).or(() -> overlap(role)).<JobReply>map(why -> new Refused(FabricErrorCode.RUN_REFUSED, why))
                 .orElseGet(() -> found(planner.add(role.withSecrets(start.secrets()), current.packageDigest(), cause, 1)));
     }
@@ -127,10 +152,20 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
     }
 
     private JobInfo jobInfo(RoleSpec job) {
-        Optional<Long> nextMillis =
-                Optional.ofNullable(planner.state().cursors().get(job.name())).map(ScheduleCursor::nextMillis);
+        Optional<Long> nextMillis = nextMillis(job.name());
         return new JobInfo(
                 job.name(), job.options().job(), job.options().beforeUpdate() > 0, nextMillis.orElse(0L),
                 nextMillis.filter(due -> due <= nowMillis).isPresent());
+    }
+
+    private JobInfo jobInfo(AddedJob job) {
+        Optional<String> suspension = AddedJobRules.suspension(view.deployment(), job);
+        Optional<Long> nextMillis = suspension.isPresent() ? Optional.empty() : nextMillis(job.name());
+        return new JobInfo(job.name(), job.options(), false, nextMillis.orElse(0L),
+                nextMillis.filter(due -> due <= nowMillis).isPresent(), Optional.of(job), suspension);
+    }
+
+    private Optional<Long> nextMillis(String job) {
+        return Optional.ofNullable(planner.state().cursors().get(job)).map(ScheduleCursor::nextMillis);
     }
 }

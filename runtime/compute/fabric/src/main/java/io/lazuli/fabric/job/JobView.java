@@ -108,6 +108,7 @@ record JobView(DeploymentState deployment, JobCoordinators.Cloud cloud) {
         return missing != null && run.is(RunResult.State.PENDING) ? RunResult.of(RunResult.State.PENDING, missing) : run.result();
     }
 
+    /** Those of its package. */
     List<RoleSpec> jobs() {
         return deployment.roles().stream().filter(role -> role.kind() == RoleKind.JOB).toList();
     }

@@ -101,13 +101,13 @@ final class OneOffs {
     }
 
     /** The entrypoint of a built application stays, because it only sets the variables of its profile. */
-    private static ImageOptions withoutEntrypoint(ImageOptions image) {
+    static ImageOptions withoutEntrypoint(ImageOptions image) {
         ImageProcess own = image.process();
         return image.startsWithProfile() ? image
                 : image.withProcess(new ImageProcess(true, List.of(), own.workingDirectory(), own.user(), own.stopSignal()));
     }
 
-    private static String escaped(String word) {
+    static String escaped(String word) {
         return ProgramCommand.REFERENCE.matcher(word).replaceAll(found -> Matcher.quoteReplacement("$" + found.group()));
     }
 

@@ -1,10 +1,12 @@
 package io.lazuli.fabric.job;
 
+import io.lazuli.fabric.api.AddedJob;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.JobService.Trigger;
 import io.lazuli.fabric.api.Work;
 import io.lazuli.fabric.api.Work.Kind;
 import io.lazuli.fabric.api.Work.Problem;
+import io.lazuli.fabric.deployment.AddedJobRules;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.Update;
 import io.lazuli.spec.agent.RunResult.State;
@@ -34,12 +36,13 @@ final class WorkReview {
         List<Work.Receiver> receivers = new ArrayList<>();
         if (!deployment.stopped()) {
             failedUpdate(deployment, nowMillis).ifPresent(problems::add);
+            for (String job : deployment.scheduledJobs()) {
+                failedRuns(job, jobState).ifPresent(problems::add);
+                lateRun(job, jobState, nowMillis).ifPresent(problems::add);
+            }
+            deployment.addedJobs().forEach(job -> suspension(deployment, job, nowMillis).ifPresent(problems::add));
         }
         for (RoleSpec role : deployment.roles()) {
-            if (!deployment.stopped() && !role.options().job().schedule().isEmpty()) {
-                failedRuns(role.name(), jobState).ifPresent(problems::add);
-                lateRun(role.name(), jobState, nowMillis).ifPresent(problems::add);
-            }
             String queue = role.options().queue().of(deployment.name(), role.name()).name();
             if (!queue.isEmpty()) {
                 receivers.add(new Work.Receiver(role.name(), queue, !deployment.stopped() && role.instances() > 0));
@@ -47,6 +50,16 @@ final class WorkReview {
         }
         return problems.isEmpty() && receivers.isEmpty() ? Optional.empty()
                 : Optional.of(new Work(deployment.name(), deployment.tenancy().account(), problems, receivers));
+    }
+
+    /** The warning of a rollback is soon forgotten. It counts from the time of the version that the job cannot run with. */
+    private static Optional<Problem> suspension(DeploymentState deployment, AddedJob job, long nowMillis) {
+        return AddedJobRules.suspension(deployment, job).filter(reason -> !job.options().schedule().isEmpty())
+                .flatMap(reason -> deployment.versions().history().stream()
+                        .filter(entry -> entry.version() == deployment.latest().number()).findAny()
+                        .filter(entry -> entry.atMillis() <= nowMillis - LATE_MILLIS)
+                        .map(entry -> new Problem(Kind.JOB_LATE, job.name(), 0, 1, entry.atMillis(),
+                                "the added job is suspended, because " + reason)));
     }
 
     private static Optional<Problem> failedUpdate(DeploymentState deployment, long nowMillis) {

@@ -23,7 +23,8 @@ class BuildOptionsJsonTest {
             List.of(new HistoryEntry(1, Cause.DEPLOY, "ab", Overrides.NONE, List.of("id"), 0, HistoryEntry.Outcome.SUCCEEDED, "")
                     .withOrigin(new BuildOrigin(7, "c0ffee"))), List.of(), List.of(),
             new BuildOptions(true, "make", true, Map.of("MODE", new Variable(Source.VALUE, ""), "URL", Variable.OF_ROLES,
-                    "NPM", new Variable(Source.SECRET, "npm"), "PASSWORD", new Variable(Source.VALUE, "hunter2"))), false);
+                    "NPM", new Variable(Source.SECRET, "npm"), "PASSWORD", new Variable(Source.VALUE, "hunter2"))), false,
+            List.of());
     private final Item item = DeploymentJson.item("shop", Optional.of(saved));
 
     @Test

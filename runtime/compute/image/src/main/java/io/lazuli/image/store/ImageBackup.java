@@ -145,7 +145,7 @@ record ImageBackup(ImageBlobs blobs, UploadReceipts receipts, ImageReferences re
                     + " taken longer than lazuli.images.upload-grace");
         }
         return new SavedDeployment(saved.createdAtMillis(), versions, saved.missingSettings(), saved.databases(),
-                saved.buildOptions(), saved.maintenance());
+                saved.buildOptions(), saved.maintenance(), saved.addedJobs());
     }
 
     @Override

@@ -41,8 +41,7 @@ final class JobConf {
     static String timeZone(SettingsReader role, String key) {
         String name = role.string(key).strip();
         try {
-            return ZoneId.getAvailableZoneIds().stream().filter(name::equalsIgnoreCase).findFirst()
-                    .orElseGet(() -> ZoneId.of(name).getId());
+            return JobOptions.zoneId(name);
         } catch (DateTimeException e) {
             throw role.wrong(key, "must be a zone such as Europe/Berlin or UTC, not '" + name + "'");
         }

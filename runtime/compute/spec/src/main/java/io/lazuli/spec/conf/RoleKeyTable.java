@@ -61,6 +61,7 @@ import io.lazuli.spec.role.Durability;
 import io.lazuli.spec.role.EntityOptions;
 import io.lazuli.spec.role.HttpProtocol;
 import io.lazuli.spec.role.Isolation;
+import io.lazuli.spec.role.JobOptions;
 import io.lazuli.spec.role.RoleKind;
 import io.lazuli.spec.role.RoleOptions;
 import io.lazuli.spec.role.RoleSpec;
@@ -189,11 +190,12 @@ public final class RoleKeyTable {
             key("schedule", text("a cron expression", JobConf::schedule), "When the job runs by itself.")
                     .in(JOB, "schedule").only(JOBS),
             key("time-zone", TIME_ZONE, "The zone of the schedule.").in(JOB, "timeZone").only(JOBS).shownIf(IS_JOB),
-            key("retries", count(0, 100), "How often a failed or lost run is repeated.").in(JOB, "retries").only(JOBS),
+            key("retries", count(0, JobOptions.MAX_RETRIES), "How often a failed or lost run is repeated.")
+                    .in(JOB, "retries").only(JOBS),
             key("overlap", FLAG, "Whether a run may start while another one goes on or waits for its retry.")
                     .in(JOB, "overlap").only(JOBS).shownIf(IS_JOB),
-            key("timeout", duration(SECOND, 30 * DAY), "A run that takes longer is stopped and fails.")
-                    .in(JOB, "timeoutMillis").only(JOBS),
+            key("timeout", duration(JobOptions.MIN_TIMEOUT_MILLIS, JobOptions.MAX_TIMEOUT_MILLIS),
+                    "A run that takes longer is stopped and fails.").in(JOB, "timeoutMillis").only(JOBS),
 
             // Web roles.
             key("health-timeout", duration(100, 5 * MINUTE), "How long one request of a health check may take.")

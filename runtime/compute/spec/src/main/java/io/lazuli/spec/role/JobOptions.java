@@ -1,5 +1,8 @@
 package io.lazuli.spec.role;
 
+import java.time.Duration;
+import java.time.ZoneId;
+
 /**
  * What {@code service.conf} says about the runs of a job.
  *
@@ -13,4 +16,17 @@ public record JobOptions(String schedule, String timeZone, int retries, boolean 
 
     /** Also of roles that are no jobs. */
     public static final JobOptions DEFAULT = new JobOptions("", "UTC", 0, false, 0);
+    public static final int MAX_RETRIES = 100;
+    public static final long MIN_TIMEOUT_MILLIS = 1_000;
+    public static final long MAX_TIMEOUT_MILLIS = Duration.ofDays(30).toMillis();
+
+    /**
+     * The id of the zone with this name, in any case.
+     *
+     * @throws java.time.DateTimeException if there is none
+     */
+    public static String zoneId(String name) {
+        return ZoneId.getAvailableZoneIds().stream().filter(name::equalsIgnoreCase).findFirst()
+                .orElseGet(() -> ZoneId.of(name).getId());
+    }
 }
