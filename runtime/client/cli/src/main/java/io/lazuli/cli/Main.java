@@ -13,6 +13,7 @@ import io.lazuli.cli.distribution.BuildVersion;
 import io.lazuli.cli.exec.ExecCommand;
 import io.lazuli.cli.help.HelpText;
 import io.lazuli.cli.help.StandardOptions;
+import io.lazuli.cli.job.JobsCommand;
 import io.lazuli.cli.job.RunCommand;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.InstalledNode;
@@ -204,6 +205,7 @@ public final class Main implements Runnable, GlobalOptions {
         return line.setCaseInsensitiveEnumValuesAllowed(true)
                 // The arguments of a job reach it as they are, and the id of a durable entity begins with @.
                 .setExpandAtFiles(!List.of(arguments).contains(RunCommand.NAME) && !isCommand(arguments, ExecCommand.NAME)
+                        && !isCommand(arguments, JobsCommand.NAME, JobsCommand.ADD)
                         && !isCommand(arguments, WorkflowCommand.NAME, WorkflowCommand.ENTITY));
     }
 

@@ -88,7 +88,7 @@ class ContextTest {
     void theseCommandsAndOptionsDestroy() {
         assertEquals(List.of(
                 "swap --discard", "rollback --with-data",
-                "stop", "jobs stop", "dev", "rm", "account keys --off", "account roll-key", "account delete",
+                "stop", "jobs rm", "jobs stop", "dev", "rm", "account keys --off", "account roll-key", "account delete",
                 "account lifecycle --set", "account lifecycle --clear", "queue delete", "queue get --delete", "blob rm",
                 "workflow start --replace", "workflow cancel", "workflow terminate", "workflow suspend", "workflow restart",
                 "workflow bulk terminate", "workflow purge", "workflow entity delete",

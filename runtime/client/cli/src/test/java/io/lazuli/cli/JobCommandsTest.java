@@ -60,6 +60,30 @@ class JobCommandsTest {
     }
 
     @Test
+    void anAddedJobGetsItsWordsUnchangedAndIsListedWithItsCommand() {
+        String job = report("""
+                "schedule":"@daily","timeZone":"UTC","nextMillis":0,"added":{"role":"web","command":["echo","a b"]}""");
+        admin.answers("PUT /deployments/shop/jobs/report", 200, job)
+                .answers("GET /deployments/shop/jobs", 200, "{\"jobs\":[" + job + "]}");
+
+        assertEquals(0, lazuli("jobs", "add", "shop", "report", "--timeout", "2min", "--", "a", "@pom.xml", "--", "--json", ""));
+        String request = admin.requests().getLast();
+        assertTrue(request.contains("[\"a\",\"@pom.xml\",\"--\",\"--json\",\"\"],\"timeoutMillis\":120000"), request);
+
+        assertEquals(0, lazuli("jobs", "shop"));
+        assertTrue(out.toString(StandardCharsets.UTF_8).contains("00:00:00 UTC  web   echo 'a b'"));
+    }
+
+    @Test
+    void aForgottenNameOrAScheduleWithoutQuotesAddsNoJob() {
+        assertEquals(1, lazuli("jobs", "add", "shop", "--", "python", "clean.py"));
+        assertEquals(1, lazuli("jobs", "add", "shop", "report", "--schedule", "0", "3", "*", "--", "clean"));
+        assertEquals(1, lazuli("jobs", "add", "shop", "report"));
+
+        assertEquals(List.of(), admin.requests());
+    }
+
+    @Test
     void theWordExecKeepsAnArgumentFileUnreadOnlyAsTheCommand(@TempDir Path directory) throws IOException {
         String file = "@" + Files.writeString(directory.resolve("arguments"), "--help");
 

@@ -80,6 +80,44 @@ class FoldersTest {
     }
 
     @Test
+    void anAddedJobHasItsRolesProfileSettingsAndVolumeAndOutlastsDeploysAndARestore() throws IOException {
+        Path app = folder("tidy", Map.of("Procfile", "release: true\nclock: echo old >data/cart; exec sleep 3600\n",
+                ".profile", "PATH=$HOME/tools:$PATH"));
+        Path tool = Files.createDirectory(app.resolve("tools")).resolve("clean");
+        Files.writeString(tool, "#!/bin/sh\necho \"$WHAT $(cat data/cart) $*\"\n");
+        Files.setPosixFilePermissions(tool, PosixFilePermissions.fromString("rwx------"));
+        cloud.command("deploy", app.toString(), "--heroku", "--volume", "data", "--count", "clock=1", "--set", "WHAT=one");
+        List<String> pids = cloud.command("ps", "tidy", "--json").json().findValuesAsText("pid");
+
+        cloud.command("jobs", "add", "tidy", "nightly", "--schedule", "0 3 29 2 *", "--", "clean", "$(HOME)", "it's é");
+        assertEquals("one old $(HOME) it's é more", cloud.command("run", "tidy/nightly", "more").text().strip());
+        assertEquals(pids, cloud.command("ps", "tidy", "--json").json().findValuesAsText("pid"));
+        assertEquals(1, cloud.command("jobs", "tidy/release", "--json").json().path("runs").size());
+        assertTrue(cloud.run("jobs", "rm", "tidy", "release").error().contains("belongs to the package"));
+
+        Files.writeString(app.resolve("new"), "");
+        cloud.command("deploy", app.toString(), "--set", "WHAT=two", "--min-ready=0");
+        assertTrue(cloud.command("run", "tidy/nightly").text().startsWith("two old"));
+        cloud.command("rollback", "tidy", "--min-ready=0");
+        assertTrue(cloud.command("run", "tidy/nightly").text().startsWith("one old"));
+        Files.writeString(app.resolve("Procfile"), "clock: exec sleep 3600\nnightly: true\n");
+        assertRefused("has a role 'nightly' of its own, so the added job 'nightly' could not run", app);
+
+        String backups = root.resolve("backups").toString();
+        JsonNode added = cloud.command("jobs", "tidy/nightly", "--json").json().at("/jobs/0/added");
+        cloud.command("backup", backups);
+        cloud.command("rm", "tidy", "--purge", "--yes");
+        cloud.command("restore", backups, "--deployment", "tidy");
+        assertEquals(added, cloud.command("jobs", "tidy/nightly", "--json").json().at("/jobs/0/added"));
+
+        cloud.command("jobs", "add", "tidy/slow", "--", "sleep", "3600");
+        cloud.command("run", "tidy/slow", "--detach");
+        assertEquals(1, cloud.command("jobs", "rm", "tidy", "slow", "--json").json().path("stoppedRuns").size());
+        assertTrue(cloud.command("jobs", "logs", "-f", "tidy/slow").error().contains("Stopped"));
+        assertTrue(cloud.run("jobs", "rm", "tidy", "slow").error().contains("has no job 'slow'"));
+    }
+
+    @Test
     void aFaultIsNamedWithTheUsersFileBeforeAnythingIsDeployed() throws IOException {
         assertRefused("node_modules is missing, with express",
                 folder("a", Map.of("Procfile", "web: node a.js", "package.json", "{\"dependencies\": {\"express\": \"5\"}}")),

@@ -91,6 +91,9 @@ class ToolchainBuildTest {
         assertHas("/app /app /app web.1 0.0.0.0:8080 v22.4.1", cloud.command("run", "shop/web", "--", "sh", "-ec",
                 "[ ! -e stale ]; node >built; echo `cat data/released data/web built`"));
         assertHas("seeded hello", cloud.command("run", "shop/seed"));
+        cloud.command("jobs", "add", "shop", "tidy", "--role", "seed", "--", "sh", "-c", "echo $PWD $(node --version)");
+        assertHas("/app v22.4.1", cloud.command("run", "shop/tidy"));
+        cloud.command("jobs", "rm", "shop", "tidy");
         assertEquals(1, cloud.admin().get("/instances?deployment=shop").path("instances").size());
         assertFalse(cloud.command("volume", "list").text().contains("unwanted"));
         assertHas("built in " + reference, cloud.command("image", "list"));

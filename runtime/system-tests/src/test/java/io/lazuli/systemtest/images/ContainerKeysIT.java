@@ -75,6 +75,7 @@ class ContainerKeysIT {
         Files.writeString(shop.resolve("service.conf"), ROLES + FIRST_CONTENTS);
         String first = setSecret();
         machine.lazuli("deploy apps/shop --name shop --secret web.PASSWORD=word");
+        machine.run("lazuli", "jobs", "add", "shop", "report", "--", "sh", "-c", REPORT);
 
         assertEverywhere(first, "/data: empty etc first /shared: early empty first");
 
@@ -104,5 +105,6 @@ class ContainerKeysIT {
                 machine.run("curl", "-sS", "-H", "Host: shop.localhost", SealedMachine.GATEWAY + "word"));
         assertEquals(report.formatted(secret, listing), machine.run("lazuli", "exec", "shop/web/0", "--", "sh", "-c", REPORT));
         assertEquals(report.formatted("[hidden]", listing), machine.run("lazuli", "run", "shop/web", "--", "sh", "-c", REPORT));
+        assertEquals(report.formatted("[hidden]", listing), machine.lazuli("run shop/report"));
     }
 }

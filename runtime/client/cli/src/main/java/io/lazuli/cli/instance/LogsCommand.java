@@ -1,9 +1,12 @@
 package io.lazuli.cli.instance;
 
 import io.lazuli.api.fabric.Deployment;
+import io.lazuli.api.fabric.JobApi;
+import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.DeploymentLookup;
+import io.lazuli.cli.admin.Lookup;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
@@ -45,7 +48,7 @@ public final class LogsCommand extends CloudCommand {
         LogWindow window = window();
         AdminClient admin = admin();
         Deployment deployment = DeploymentLookup.require(admin, address.deployment()).value();
-        requireRole(deployment, address);
+        requireRole(admin, deployment, address);
         RequestLogPrinter requestLog = new RequestLogPrinter(admin, console(), address, window);
         InstanceLogPrinter logs = new InstanceLogPrinter(admin, console(), address.deployment());
         while (true) {
@@ -92,13 +95,16 @@ public final class LogsCommand extends CloudCommand {
     }
 
     /** The cloud itself answers for a single instance, which may be one that only stops. */
-    private static void requireRole(Deployment deployment, InstanceAddress address) {
+    private static void requireRole(AdminClient admin, Deployment deployment, InstanceAddress address) {
         if (address.role() == null || address.index() != null) {
             return;
         }
-        Deployment.Role role = DeploymentLookup.requireRole(deployment, address.role());
-        if (role.kind().equals("job")) {
-            throw new CliException("'" + role.name() + "' is a job; 'lazuli jobs logs " + deployment.name() + "/" + role.name()
+        String role = address.role();
+        boolean added = deployment.roles().stream().noneMatch(any -> any.name().equals(role))
+                && Lookup.find(admin, JobApi.LIST, new OfDeployment(deployment.name())).stream()
+                        .flatMap(listed -> listed.jobs().stream()).anyMatch(job -> job.role().equals(role));
+        if (added || DeploymentLookup.requireRole(deployment, role).kind().equals("job")) {
+            throw new CliException("'" + role + "' is a job; 'lazuli jobs logs " + deployment.name() + "/" + role
                     + "' prints the log of its newest run");
         }
     }

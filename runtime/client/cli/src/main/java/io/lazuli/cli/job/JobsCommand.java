@@ -1,5 +1,6 @@
 package io.lazuli.cli.job;
 
+import io.lazuli.api.fabric.JobApi;
 import io.lazuli.api.fabric.JobApi.Run;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
@@ -12,12 +13,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows and stops runs. Without a subcommand it lists them. */
-@Command(name = "jobs", description = {"Lists jobs and their last runs, prints a run's log, stops a run.",
-    "A job is a role in service.conf, such as",
-    "roles.cleanup { kind = job, command = [npm, run, cleanup], schedule = \"30 2 * * *\" }"},
-        subcommands = {JobsCommand.ListJobs.class, JobsCommand.Logs.class, JobsCommand.Stop.class})
+/** Adds and removes jobs, and shows and stops runs. Without a subcommand it lists them. */
+@Command(name = JobsCommand.NAME, description = {
+    "Lists jobs and their last runs, adds and removes jobs, prints a run's log, stops a run.",
+    "A role with 'kind = job' in service.conf is a job too."},
+        subcommands = {JobsCommand.ListJobs.class, AddJobCommand.class, JobsCommand.Remove.class, JobsCommand.Logs.class,
+            JobsCommand.Stop.class})
 public final class JobsCommand extends CloudCommand {
+
+    public static final String NAME = "jobs";
+    public static final String ADD = "add";
 
     @Mixin
     private final Selection selection = new Selection();
@@ -43,7 +48,7 @@ public final class JobsCommand extends CloudCommand {
                 command.printJson(listing);
             } else if (listing.jobs().isEmpty() && listing.runs().isEmpty()) {
                 command.console().print("There are no jobs or runs" + (name == null ? "" : " of " + name)
-                        + ". A job is a role with 'kind = job' in service.conf.");
+                        + ". 'lazuli jobs add' adds a job.");
             } else {
                 command.console().print(JobTables.of(listing, ZoneId.systemDefault()));
             }
@@ -60,6 +65,34 @@ public final class JobsCommand extends CloudCommand {
         @Override
         public Integer call() {
             return selection.print(this);
+        }
+    }
+
+    @Destroys
+    @Command(name = "rm", description = "Removes a job of 'lazuli jobs add', and stops its runs.")
+    static final class Remove extends CloudCommand {
+
+        @Parameters(index = "0", paramLabel = "NAME", description = "The deployment.")
+        private String name;
+
+        @Parameters(index = "1", arity = "0..1", paramLabel = "JOB", description = "The job. NAME/JOB names it too.")
+        private String job;
+
+        @Option(names = "--json", description = "Print JSON.")
+        private boolean json;
+
+        @Override
+        public Integer call() {
+            RunAddress address = RunAddress.ofJob(name, job);
+            Reply<JobApi.Removed> removed = admin().ask(JobApi.REMOVE, new JobApi.OfJob(address.deployment(), address.role()));
+            if (json) {
+                printJson(removed);
+            } else {
+                console().print("Removed " + address + ".");
+                removed.value().stoppedRuns()
+                        .forEach(number -> console().print("The run " + address.withNumber(number) + " is being stopped."));
+            }
+            return 0;
         }
     }
 

@@ -24,6 +24,15 @@ record RunAddress(String deployment, String role, int number) {
         return new RunAddress(parts.group(1), parts.group(2), parts.group(3) == null ? 0 : Integer.parseInt(parts.group(3)));
     }
 
+    /** For {@code NAME JOB}, or {@code NAME/JOB} with null as the job. */
+    static RunAddress ofJob(String name, String job) {
+        String[] parts = (job == null ? name : name + "/" + job).split("/", -1);
+        if (parts.length != 2 || parts[0].isEmpty() || parts[1].isEmpty()) {
+            throw new CliException("name the deployment and the job, as in 'shop nightly' or 'shop/nightly'");
+        }
+        return new RunAddress(parts[0], parts[1], 0);
+    }
+
     static RunAddress of(Job job) {
         return new RunAddress(job.deployment(), job.role(), 0);
     }

@@ -36,8 +36,7 @@ record DeploymentInfo(
                         .map(reply -> reply.elements(VolumeApi.Volumes::volumes, "volumes")).orElse(List.of());
         List<Reply<DatabaseApi.Database>> databases = databaseNames(deployment).stream().flatMap(database ->
                 reader.read("database " + database, DatabaseApi.SHOW, new DatabaseApi.OfDatabase(database)).stream()).toList();
-        Optional<Reply<JobApi.Jobs>> jobs = deployment.roles().stream().noneMatch(DeploymentInfo::isJob) ? Optional.empty()
-                : reader.read("jobs", JobApi.LIST, new OfDeployment(name));
+        Optional<Reply<JobApi.Jobs>> jobs = reader.read("jobs", JobApi.LIST, new OfDeployment(name));
         List<Reply<Trouble>> troubles = reader.readTroubles(name);
         DeploymentState state =
                 DeploymentState.of(deployment, history.map(Reply::value), instances.map(Reply::values), nowMillis);

@@ -59,7 +59,9 @@ final class InfoText {
         addSection("Addresses", addresses(), "info " + name + " --json");
         addSection("Volumes", volumes(), "volume list " + name);
         addSection("Databases", DeploymentInfo.databaseNames(deployment).stream().map(this::database).toList(), "database list");
-        addSection("Jobs", deployment.roles().stream().filter(DeploymentInfo::isJob).map(this::job).toList(), "jobs " + name);
+        addSection("Jobs", Stream.concat(deployment.roles().stream().filter(DeploymentInfo::isJob).map(this::job),
+                Reply.values(info.jobs()).stream().filter(job -> job.added() != null)
+                        .map(job -> job.role() + ": " + state(job))).toList(), "jobs " + name);
         addTroubles(InfoTroubles.of(info, nowMillis));
         addSection("Not checked", info.unchecked(), "info " + name + " --json");
         return table.toString();
@@ -158,8 +160,11 @@ final class InfoText {
 
     private String job(Deployment.Role role) {
         return role.name() + ": " + Reply.values(info.jobs()).stream().filter(job -> job.role().equals(role.name())).findFirst()
-                .map(job -> schedule(job) + "; " + InfoTroubles.lastRun(info, job.role()).map(this::run).orElse("no run yet"))
-                .orElse(UNKNOWN);
+                .map(this::state).orElse(UNKNOWN);
+    }
+
+    private String state(JobApi.Job job) {
+        return schedule(job) + "; " + InfoTroubles.lastRun(info, job.role()).map(this::run).orElse("no run yet");
     }
 
     private String schedule(JobApi.Job job) {
