@@ -77,6 +77,39 @@ abstract class DeploymentTests extends ConsoleTests {
         assertThat(page.locator(".facts")).containsText("Stopped");
     }
 
+    @Test
+    void aJobIsAddedRunAndRemoved(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("Procfile"), "clock: exec sleep 3600\n");
+        Map<String, String> token = Map.of("LAZULI_ADMIN_TOKEN", TOKEN);
+        cloud.command(token, "deploy", folder.toString(), "--name", "tidy", "--set", "WHAT=carts", "--min-ready=0");
+        open("/deployments/tidy");
+        link("Jobs").click();
+        button("Add job").click();
+        dialog().getByLabel("Name").fill("nightly");
+        dialog().getByLabel("Command").fill("echo $WHAT");
+        dialog().getByLabel("Schedule").fill("0 25 * * *");
+        dialogButton("Add").click();
+        assertThat(dialog().getByRole(AriaRole.ALERT)).containsText("No shell reads the command");
+        dialog().getByLabel("Command").fill("sh -c 'echo \"$0 $WHAT\"' \"" + ODD + "\"");
+        dialogButton("Add").click();
+        assertThat(dialog().getByRole(AriaRole.ALERT)).containsText("as its hour");
+        dialog().getByLabel("Schedule").fill("0 3 29 2 *");
+        dialog().getByText("More options").click();
+        dialog().getByLabel("Timeout").fill("2");
+        dialogButton("Add").click();
+        assertThat(row("0 3 29 2 *")).containsText("sh -c 'echo \"$0 $WHAT\"' '" + ODD + "'");
+        assertEquals(120_000, api("GET", "/deployments/tidy/jobs", null).at("/jobs/0/timeoutMillis").asInt());
+
+        button("Run nightly").click();
+        dialogButton("Run").click();
+        assertThat(log()).containsText(ODD + " carts");
+        link("All runs").click();
+        button("Remove nightly").click();
+        dialogButton("Remove job").click();
+        assertThat(page.getByText("No jobs")).isVisible();
+        cloud.command(token, "rm", "tidy", "--purge");
+    }
+
     private void scaleAndChangeASettingWithAPause() {
         link("Instances").click();
         button("Scale voice").click();

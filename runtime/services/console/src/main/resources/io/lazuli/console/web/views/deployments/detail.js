@@ -34,7 +34,7 @@ const TABS = [
   { id: 'requests', label: 'Requests', show: requestsTab, needs: role => role.urls },
   { id: 'traffic', label: 'Traffic', show: trafficTab, needs: role => role.urls?.length > 0 },
   { id: 'entities', label: 'Entities', show: entitiesTab, needs: role => role.kind === 'entity', grant: 'operator' },
-  { id: 'jobs', label: 'Jobs', show: jobsTab, needs: role => role.kind === 'job' },
+  { id: 'jobs', label: 'Jobs', show: jobsTab },
   { id: 'builds', label: 'Builds', show: (view, live) => buildsCard(view, live.name) },
   { id: 'history', label: 'History', show: historyTab },
   { id: 'settings', label: 'Settings', show: settingsTab, grant: 'operator' },

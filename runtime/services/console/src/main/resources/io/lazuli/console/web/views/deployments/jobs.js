@@ -7,6 +7,7 @@ import {
   sentence, table, timeAgo, toast,
 } from '../../ui/index.js';
 import { pagedTable } from '../../ui/paged-table.js';
+import { addJob, commandLine, removeJob } from './added-jobs.js';
 import { newRequestId } from './changes.js';
 import { gapRecord, parseRecords } from './log-feed.js';
 import { logPane } from './log-pane.js';
@@ -28,26 +29,39 @@ export const jobsTab = (view, live) => view.query.run ? showRun(view, live) : sh
 async function showJobs(view, live) {
   const stale = staleNotice();
   const jobs = table({
-    label: 'Jobs', key: ({ role }) => role,
+    label: 'Jobs', key: ({ role, added }) => added ? `added/${role}` : role,
     empty: emptyState({
-      icon: 'clock', title: 'No jobs', text: 'A job is a role that ends, such as a migration or a nightly report.',
+      icon: 'clock', title: 'No jobs', text: 'A job is a command that ends, such as a migration or a nightly report.',
     }),
     columns: [
       { title: 'Job', cell: ({ role }) => h('span', { class: 'wrap' }, role) },
+      {
+        title: 'Command',
+        cell: ({ added }) => added ? h('div', h('code', { class: 'wrap' }, h('bdi', commandLine(added.command))),
+          h('div', { class: 'muted small wrap' }, `As role ${added.role}`)) : h('span', { class: 'muted' }, 'Of the package'),
+      },
       {
         title: 'Runs',
         cell: ({ schedule, timeZone, beforeUpdate }) => schedule ? h('span', h('code', schedule), ` ${timeZone}`)
           : beforeUpdate ? 'Before an update' : 'By hand',
       },
       {
-        title: 'Next run', cell: ({ nextMillis, overdue }) =>
-          overdue ? badge('Waits for another run', 'warn') : timeAgo(nextMillis),
+        title: 'Next run',
+        cell: ({ nextMillis, overdue, added }) => added?.suspension
+          ? h('div', badge('Suspended', 'warn'), h('div', { class: 'muted small wrap' }, sentence(added.suspension)))
+          : overdue ? badge('Waits for another run', 'warn') : timeAgo(nextMillis),
       },
       {
         actions: true,
-        cell: ({ role }) => live.may('operator') && button('Run', {
-          icon: 'play', small: true, 'aria-label': `Run ${role}`, onclick: () => startRun(live, role),
-        }),
+        cell: ({ role, added }) => live.may('operator') && [
+          added && button('Remove', {
+            kind: 'quiet', small: true, 'aria-label': `Remove ${role}`,
+            onclick: () => removeJob(live, role).then(() => refresh()),
+          }),
+          !added?.suspension && button('Run', {
+            icon: 'play', small: true, 'aria-label': `Run ${role}`, onclick: () => startRun(live, role),
+          }),
+        ],
       },
     ],
   });
@@ -67,13 +81,15 @@ async function showJobs(view, live) {
       { actions: true, cell: run => stopButton(live, run, { small: true }) },
     ],
   });
-  await poll(async () => {
+  const refresh = await poll(async () => {
     const listing = await api.get(`${live.base}/jobs`, { signal: view.signal });
     jobs.update(listing.jobs);
     runs.update(listing.runs.sort((a, b) => b.dueMillis - a.dueMillis || b.number - a.number));
     stale.show();
   }, { signal: view.signal, onError: stale.show });
-  return [stale, card({ title: 'Jobs', flush: true }, jobs), card({ title: 'Last runs', flush: true }, runs)];
+  const actions = live.may('operator') && live.deployment.roles.length > 0
+    && button('Add job', { icon: 'plus', onclick: () => addJob(live).then(() => refresh()) });
+  return [stale, card({ title: 'Jobs', flush: true, actions }, jobs), card({ title: 'Last runs', flush: true }, runs)];
 }
 
 async function showRun(view, live) {
