@@ -46,6 +46,9 @@ class RecipeDefinitionsTest {
             main.go=;Procfile=web: ./server                                         # files as they are
             index.html=;public/index.php=                                           # files as they are
             index.html=;index.php=;package.json={'scripts': {'build': 'b'}}         # Node.js with npm
+            public/index.php=;package.json={'scripts': {'build': 'b'}}              # Node.js with npm
+            main.go=;package.json={'scripts': {'build': 'b'}}                       # Node.js with npm
+            index.php=;package.json={'scripts': {'build': 'b'}}                     # PHP, and Node.js with npm
             Cargo.toml=;pyproject.toml=;Procfile=web: gunicorn a # Rust with Cargo, and Python with pyproject.toml
             settings.gradle.kts=                                                    # Gradle
             build.gradle=;pom.xml=                                                  # Maven
@@ -131,6 +134,8 @@ class RecipeDefinitionsTest {
         assertEquals(32, Base64.getDecoder().decode(laravel.substring("base64:".length())).length);
         assertEquals(List.of(), plan("make", RAILS).secrets());
         assertEquals(List.of(), plan("", RAILS + ";service.conf=roles.web.settings.SECRET_KEY_BASE = a").secrets());
+        assertEquals(List.of(), plan("", RAILS + ";service.conf=roles.web.settings.RAILS_MASTER_KEY = a").secrets());
+        assertEquals(List.of(), plan("", RAILS + ";.env=export SECRET_KEY_BASE=a").secrets());
         assertEquals(List.of(), plan("", RAILS + ";config/master.key=a").secrets());
     }
 

@@ -54,7 +54,7 @@ class LanguagesCloneIT {
 
         cloud.machine().lazuli("rm rails --yes");
         cloud.deploy("rails", " --key databases=rails", first[5], "third");
-        assertEquals("6", cloud.machine().lazuli("run rails/web -- rails runner print(Visit.create!.id)"));
+        assertEquals("[5, 5]", cloud.machine().lazuli("run rails/web -- rails runner p([Visit.count,Entry.count])"));
     }
 
     @Test

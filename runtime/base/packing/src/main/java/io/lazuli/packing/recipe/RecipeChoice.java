@@ -111,10 +111,11 @@ record RecipeChoice(List<Recipe> recipes, List<String> warnings) {
         return withAssets(source, fitting, builtIn, commands);
     }
 
-    /** Beside a page, such a file may be part of a static site. */
+    /** Such a file may be part of a static site, or of the source of one. Only a page at the top can lead a package.json. */
     private static Optional<String> loneFile(RecipeDefinition definition, SourceFiles source) {
-        return definition.loneFile(source)
-                .filter(path -> !source.hasAny(INDEX) || !(path.contains("/") || NodeRecipe.fits(source)));
+        return definition.loneFile(source).filter(path -> NodeRecipe.fits(source)
+                ? path.startsWith("index.") && !source.hasAny(INDEX, "public/" + INDEX, "src/" + INDEX)
+                : !path.contains("/") || !source.hasAny(INDEX));
     }
 
     /** Of several languages it takes the first one that knows how the source starts. */

@@ -97,10 +97,12 @@ record RecipeDefinition(String name, Config conf) {
 
     private static List<GeneratedSecret> secrets(SourceFiles source, Config framework) throws IOException, PackingException {
         List<GeneratedSecret> secrets = new ArrayList<>();
+        String serviceConf = source.text(RoleFinder.serviceConfIn(source.tree()));
         for (Config secret : rules(framework, "secrets")) {
-            if (firstMatch(source, rules(secret, "unless")).isEmpty()
-                    && !source.text(RoleFinder.SERVICE_CONF).contains(secret.getString("variable"))) {
-                secrets.add(GeneratedSecret.of(secret));
+            GeneratedSecret key = GeneratedSecret.of(secret);
+            if (firstMatch(source, rules(secret, "unless")).isEmpty() && !serviceConf.contains(key.variable())
+                    && key.unlessSet().stream().noneMatch(serviceConf::contains)) {
+                secrets.add(key);
             }
         }
         return secrets;

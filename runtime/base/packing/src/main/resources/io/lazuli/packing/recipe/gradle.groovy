@@ -42,11 +42,17 @@ allprojects { project ->
         def running = JavaVersion.current().majorVersion as int
         if (wanted && wanted.asInt() < running && !project.plugins.hasPlugin('org.jetbrains.kotlin.jvm')) {
             java.toolchain.languageVersion = JavaLanguageVersion.of(running)
-            java.sourceCompatibility = java.targetCompatibility = JavaVersion.toVersion(wanted.asInt())
+            // Earlier versions refuse these beside a toolchain.
+            if (project.gradle.gradleVersion.tokenize('.').first().toInteger() >= 8) {
+                java.sourceCompatibility = java.targetCompatibility = JavaVersion.toVersion(wanted.asInt())
+            }
             project.tasks.withType(JavaCompile).configureEach { it.options.release = wanted.asInt() }
         }
     }
 }
+
+// The task stage often depends on the tests.
+allprojects { tasks.withType(Test).configureEach { enabled = false } }
 
 // The first name that any project has decides. A Procfile may need any archive.
 def hasRoles = System.getenv('LAZULI_HAS_ROLES') == 'true'

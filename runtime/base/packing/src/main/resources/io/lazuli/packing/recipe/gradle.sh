@@ -19,7 +19,9 @@ gradle_build() {
     set -- gradle
   fi
   export LAZULI_HAS_ROLES="$has_roles"
-  step "$@" --no-daemon --console=plain --build-cache --init-script "$TMPDIR/init.gradle" :lazuliBuild
+  # The daemon's log stays out of the cache, because older versions write the values of all variables to it.
+  step "$@" --no-daemon --console=plain --build-cache --no-configure-on-demand -Dorg.gradle.daemon.registry.base="$TMPDIR/daemon" \
+    --init-script "$TMPDIR/init.gradle" :lazuliBuild
   rm -rf .gradle
   for gradle_folder in build/install/*/bin */build/install/*/bin; do
     find "$gradle_folder" -type f ! -name '*.bat' 2>/dev/null || :

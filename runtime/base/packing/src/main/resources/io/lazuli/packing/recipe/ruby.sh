@@ -11,19 +11,22 @@ ruby_has_gem() { bundle info --path "$1" >/dev/null 2>&1; }
 
 ruby_dependencies() {
   has bundle || lacks Bundler "install Debian's package bundler on the nodes"
-  export BUNDLE_PATH=vendor/bundle BUNDLE_WITHOUT="${BUNDLE_WITHOUT-development:test}" BUNDLE_SILENCE_ROOT_WARNING=1
+  # Jekyll may take any other folder for pages.
+  if [ "$ruby_framework" = jekyll ]; then ruby_bundle=$tools/bundle; else ruby_bundle=vendor/bundle; fi
+  export BUNDLE_PATH="$ruby_bundle" BUNDLE_WITHOUT="${BUNDLE_WITHOUT-development:test}" BUNDLE_SILENCE_ROOT_WARNING=1
   export RACK_ENV="${RACK_ENV:-production}" RAILS_ENV="${RAILS_ENV:-production}" LANG="${LANG:-C.UTF-8}"
-  mkdir -p vendor
-  [ -e vendor/bundle ] || [ ! -d "$cache/gems" ] || cp -Rp "$cache/gems" vendor/bundle
+  mkdir -p "${ruby_bundle%/*}"
+  [ -e "$ruby_bundle" ] || [ ! -d "$cache/gems" ] || cp -Rp "$cache/gems" "$ruby_bundle"
   ruby_install
   if ! $has_roles && [ "$ruby_framework" != script ] && ! $is_site && ! ruby_has_gem puma; then
-    step bundle add puma
+    step bundle add puma || :
+    ruby_has_gem puma || fail "the bundle lacks puma; put it into the Gemfile outside the groups $BUNDLE_WITHOUT, or add a Procfile"
   fi
   bundle clean
-  rm -rf vendor/bundle/ruby/*/cache
-  [ ! -d vendor/bundle ] || keep_in_cache vendor/bundle gems
-  ruby_gems=vendor/bundle/ruby/$(ruby -e 'print RbConfig::CONFIG["ruby_version"]')
-  profile "export BUNDLE_PATH=vendor/bundle BUNDLE_FROZEN=1 BUNDLE_WITHOUT=$(quote "$BUNDLE_WITHOUT")" \
+  rm -rf "$ruby_bundle"/ruby/*/cache
+  [ ! -d "$ruby_bundle" ] || keep_in_cache "$ruby_bundle" gems
+  ruby_gems=$ruby_bundle/ruby/$(ruby -e 'print RbConfig::CONFIG["ruby_version"]')
+  profile "export BUNDLE_PATH=$ruby_bundle BUNDLE_FROZEN=1 BUNDLE_WITHOUT=$(quote "$BUNDLE_WITHOUT")" \
     'export RACK_ENV="${RACK_ENV:-production}" RAILS_ENV="${RAILS_ENV:-production}"' \
     'export GEM_PATH="$PWD/'"$ruby_gems"':$GEM_PATH" PATH="$PWD/bin:$PWD/'"$ruby_gems"'/bin:$PATH"'
   profile_listen_address
@@ -48,7 +51,8 @@ ruby_build() {
     rails) ruby_build_rails ;;
     rack) default_process "$ruby_puma" ;;
     sinatra)
-      $has_roles || printf '%s\n' "require_relative '$ruby_file'" 'run Sinatra::Application' >config.ru
+      $has_roles || printf '%s\n' "require_relative '$ruby_file'" \
+        'run ObjectSpace.each_object(Sinatra::Base.singleton_class).max_by { |app| app.routes.values.sum(&:size) }' >config.ru
       default_process "$ruby_puma"
       ;;
     jekyll) (export JEKYLL_ENV="${JEKYLL_ENV:-production}" && step bundle exec jekyll build) ;;
@@ -64,6 +68,9 @@ ruby_build_rails() {
     # Rails does not start without these. The build needs neither.
     export SECRET_KEY_BASE="${SECRET_KEY_BASE:-only-for-the-build}"
     if ruby_has_gem pg; then export DATABASE_URL="${DATABASE_URL:-postgresql://127.0.0.1:1/none}"; fi
+    # The task installs the libraries of Node.js again, which would remove the developers' ones.
+    export YARN_PRODUCTION=false NPM_CONFIG_INCLUDE=dev
+    [ ! -d node_modules ] || export SKIP_YARN_INSTALL=1
     bundle exec rake --prereqs >"$TMPDIR/tasks"
     if grep -q '^rake assets:precompile$' "$TMPDIR/tasks"; then
       step bundle exec rake assets:precompile ||
@@ -72,7 +79,24 @@ ruby_build_rails() {
   )
   [ ! -d tmp/cache/assets ] || keep_in_cache tmp/cache/assets rails-assets
   rm -rf tmp/cache/*
+  $has_roles || ruby_start_rails
+}
+
+ruby_start_rails() {
+  ruby_release='bundle exec rake db:migrate' ruby_shared=''
+  # Rails 8 expects three more databases beside that of DATABASE_URL, on a server of the same machine.
+  for ruby_name in cache queue cable; do
+    if [ -f "db/${ruby_name}_schema.rb" ] && grep -qs "_production_$ruby_name" config/database.yml; then
+      ruby_variable=$(echo "$ruby_name" | tr '[:lower:]' '[:upper:]')_DATABASE_URL ruby_shared="$ruby_shared $ruby_name"
+      profile "[ -z \"\$DATABASE_URL\" ] || export $ruby_variable=\"\${$ruby_variable:-\$DATABASE_URL}\""
+    fi
+  done
+  if [ -n "$ruby_shared" ]; then
+    mkdir -p "$tools"
+    printf '%s' "$ruby_solid" >"$tools/solid.rb"
+    ruby_release="{ $ruby_release && bundle exec rails runner $tools/solid.rb$ruby_shared; }"
+  fi
   set -- "$ruby_puma"
-  [ ! -d db/migrate ] || set -- "$@" 'release: [ -z "$DATABASE_URL" ] || bundle exec rake db:migrate'
+  if [ -d db/migrate ] || [ -n "$ruby_shared" ]; then set -- "$@" "release: [ -z \"\$DATABASE_URL\" ] || $ruby_release"; fi
   default_process "$@"
 }

@@ -19,6 +19,11 @@ rust_prepare() {
 
 rust_build() {
   has cargo || fail "the toolchain has Rust, but no Cargo"
+  # The toolchain's version fits the source, but rustup would download it again under the name that the source gives it.
+  if has rustup && ! grep -qs 'nightly\|beta' rust-toolchain rust-toolchain.toml; then
+    rust_default=$(cd "$TMPDIR" && rustup default 2>/dev/null | cut -d ' ' -f 1)
+    [ -z "$rust_default" ] || export RUSTUP_TOOLCHAIN="${RUSTUP_TOOLCHAIN:-$rust_default}"
+  fi
   set -- --release --message-format=json-render-diagnostics
   if [ -f Cargo.lock ]; then set -- "$@" --locked; else warn "there is no Cargo.lock, so each build may take other versions"; fi
   # Cargo knows a changed file only by its time.

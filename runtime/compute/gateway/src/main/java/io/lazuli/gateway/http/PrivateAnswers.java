@@ -33,6 +33,8 @@ public final class PrivateAnswers {
 
     /** Without any rule a browser would guess a lifetime, and show the page after its user has signed out. */
     public static void ofSignedIn(HttpHeaders answer) {
+        // A CDN prefers these to Cache-Control.
+        answer.remove("CDN-Cache-Control").remove("Surrogate-Control");
         if (!answer.contains(CACHE_CONTROL) && !answer.contains(HttpHeaderNames.EXPIRES)) {
             answer.add(CACHE_CONTROL, ASK_EACH_TIME);
             return;
