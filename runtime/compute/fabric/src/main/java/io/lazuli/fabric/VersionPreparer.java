@@ -41,7 +41,8 @@ record VersionPreparer(FabricActors actors, FabricSettings settings, PackageSour
             DeploymentState state, Cause cause, String digest, Overrides basis, Change change) {
         // A deploy may replace a paused update, and must not take off the password that this has brought.
         Overrides earlier = cause == Cause.DEPLOY && basis.password().isEmpty()
-                ? basis.withPassword(state.latest().overrides().password()) : basis;
+                ? basis.withPassword(state.versions().update().flatMap(update -> update.target().overrides().password()))
+                : basis;
         return manifestForChange(digest, earlier, change).thenCompose(packaged -> (cause == Cause.ROLLBACK
                 ? CompletableFuture.completedStage(
                         RoleValues.carriedOver(earlier, packaged, VolumeKeys.withRoles(change, earlier, packaged)))

@@ -10,7 +10,7 @@ go_build() {
   fi
   go_top=$([ ! -f go.mod ] || go_list_programs .)
   # Other folders often have examples and the developers' tools.
-  go_programs=${PACKAGES:-$(echo "$go_top" && [ ! -d cmd ] || go_list_programs ./cmd/...)}
+  go_programs=${PACKAGES:-$go_top $([ ! -d cmd ] || go_list_programs ./cmd/...)}
   # shellcheck disable=SC2046,SC2086 # No import path has a space.
   {
     set -- $go_programs
