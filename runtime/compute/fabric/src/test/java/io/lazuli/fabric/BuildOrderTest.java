@@ -137,7 +137,7 @@ class BuildOrderTest {
         change(Cause.DEPLOY, "c", BuildChange.NONE);
         assertEquals(Set.of("c null"), commitsOfCopies());
         state = DeploymentState.absent("shop");
-        ask(new DeploymentRequest.Restore("restore", ROLES, 0, history, List.of(), BuildChange.NONE, false));
+        ask(new DeploymentRequest.Restore("restore", ROLES, 0, history, List.of(), BuildChange.NONE, false, List.of()));
         ask(new DeploymentRequest.SetStopped(false));
         assertEquals(Set.of("a c1"), commitsOfCopies());
     }
