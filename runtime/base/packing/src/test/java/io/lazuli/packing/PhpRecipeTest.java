@@ -97,7 +97,7 @@ class PhpRecipeTest {
     @ParameterizedTest
     @Needs(Prerequisite.PHP)
     @CsvSource(delimiter = '#', commentCharacter = '%', quoteCharacter = '`', textBlock = """
-            command() { [ $2 != composer ] && type $2; }          # Debian's package is composer
+            command() { [ $2 != composer ] && type $2; }          # Debian's package composer
             echo 'echo 9.9' > ~/php; chmod +x ~/php; PATH=~:$PATH # Debian's package is libapache2-mod-php9.9
             """)
     void aMissingProgramIsNamedWithItsPackage(String removal, String message) throws Exception {

@@ -145,7 +145,7 @@ class RecipeDefinitionsTest {
 
     private BuildPlan plan(String command, String files) throws IOException, PackingException {
         Path folder = Folders.write(directory, files.replace('\'', '"').split(";", -1));
-        return Recipes.plan(Selection.of(DiskFolder.of(folder), any -> true).tree(),
+        return Recipes.plan(Selection.of(DiskFolder.of(folder), any -> true, tracked -> true).tree(),
                 Optional.of(command).filter(text -> !text.isEmpty()));
     }
 }
