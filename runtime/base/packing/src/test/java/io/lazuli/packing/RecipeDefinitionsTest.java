@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.packing.recipe.BuildPlan;
 import io.lazuli.packing.recipe.GeneratedSecret;
+import io.lazuli.packing.recipe.Language;
+import io.lazuli.packing.recipe.PackageMirror;
 import io.lazuli.packing.recipe.Recipes;
 import io.lazuli.packing.recipe.ToolchainNeed;
 import java.io.IOException;
@@ -137,6 +139,14 @@ class RecipeDefinitionsTest {
         assertEquals(List.of(), plan("", RAILS + ";service.conf=roles.web.settings.RAILS_MASTER_KEY = a").secrets());
         assertEquals(List.of(), plan("", RAILS + ";.env=export SECRET_KEY_BASE=a").secrets());
         assertEquals(List.of(), plan("", RAILS + ";config/master.key=a").secrets());
+    }
+
+    @Test
+    void theWordsThatCloudsHaveStoredStayKnown() {
+        assertTrue(Language.all().stream().map(Language::word).toList()
+                .containsAll(List.of("node", "python", "java", "dotnet", "ruby", "go", "php", "rust")));
+        assertTrue(PackageMirror.all().stream().map(PackageMirror::word).toList()
+                .containsAll(List.of("npm", "pypi", "maven", "nuget", "go", "gems", "composer", "cargo")));
     }
 
     private static boolean accept(List<ToolchainNeed> needs, String version) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** One node builds in stand-ins for the official images. Their versions are so high that no machine has them. */
 @Tag(Area.BUILDS)
 @Needs({Prerequisite.RUNC, Prerequisite.BUSYBOX, Prerequisite.BUBBLEWRAP, Prerequisite.USER_NAMESPACES, Prerequisite.ROUTER,
-    Prerequisite.NODE_JS, Prerequisite.GIT})
+    Prerequisite.GIT})
 class OfficialImageBuildTest {
 
     private static final String SERVE = "httpd -f -p $HOST:$PORT";
@@ -41,16 +41,16 @@ class OfficialImageBuildTest {
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
-        Path node = StandInImage.find("node");
         registry = new StandInRegistry();
         registry.add("node:90", new StandInImage().script("/usr/local/bin/node", "echo v90.1.0")
                 .script("/usr/local/bin/npm", "[ \"$1\" != run ] || node >built").build());
-        registry.add("node:26", new StandInImage().copy(node, "/usr/local/bin/node")
-                .copy(StandInImage.find("npm").getParent().getParent(), "/usr/local/lib/node_modules/npm")
+        registry.add("node:26", new StandInImage()
+                .script("/usr/local/bin/node", "[ $1 = --version ] && echo v26.1.0 || echo assets >built")
+                .script("/usr/local/lib/node_modules/npm/bin/npm-cli.js", "[ $1 != run ] || node assets.js")
+                .script("/usr/local/lib/node_modules/npm/bin/npx-cli.js", "")
                 .link("/usr/local/bin/npm", "../lib/node_modules/npm/bin/npm-cli.js")
                 .link("/usr/local/bin/npx", "../lib/node_modules/npm/bin/npx-cli.js").build());
-        registry.add("php:90.1-apache", new StandInImage().librariesOf(node)
-                .script("/usr/local/bin/php", "echo PHP 90.1.2").build());
+        registry.add("php:90.1-apache", new StandInImage().script("/usr/local/bin/php", "echo PHP 90.1.2").build());
         registry.add("composer:2", new StandInImage().script("/usr/bin/composer", "echo \"Composer with $(php)\"")
                 .script("/usr/local/bin/php", "echo the wrong PHP").build());
         registry.add("golang:90.1", new StandInImage().script("/usr/local/bin/go", "echo go version go90.1.0").build());
@@ -101,7 +101,6 @@ class OfficialImageBuildTest {
     private void writePhpWithAssets(String procfile) throws IOException {
         write("composer.json", "{\"require\": {\"php\": \">=90.1\"}}");
         write("package.json", "{\"scripts\": {\"build\": \"node assets.js\"}}");
-        write("assets.js", "require('fs').writeFileSync('built', 'assets\\n')");
         write("Procfile", procfile);
     }
 

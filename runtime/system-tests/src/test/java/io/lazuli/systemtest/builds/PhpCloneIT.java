@@ -147,8 +147,8 @@ class PhpCloneIT {
 
     @Test
     @Tag("long")
-    @Needs({Prerequisite.UIDMAP, Prerequisite.IMAGE_TOOLS, Prerequisite.RUNC})
-    void theOfficialImageGetsComposerAndItsExtensionsAndServesAsRoot() throws IOException {
+    @Needs({Prerequisite.UIDMAP, Prerequisite.IMAGE_TOOLS, Prerequisite.RUNC, Prerequisite.NODE_JS})
+    void theOfficialImageGetsComposerNodeAndItsExtensionsAndServesAsRoot() throws IOException {
         machine.run("sh", "-c", "docker-registry serve images/registry.yml > registry.log 2>&1 &");
         Await.until("the registry listens", () -> !machine.run("ss", "-Hltn", "sport = 5000").isEmpty());
         machine.runAsRoot("bash", "-c", "PATH=$PATH:/usr/sbin bash builds/build-php-image");
@@ -160,7 +160,8 @@ class PhpCloneIT {
 
             machine.lazuli("toolchain official on --mirror 127.0.0.1:5000 --http");
             String log = deploy("image", "");
-            assertTrue(log.contains("$ apt-get update") && log.contains("composer:2"), log);
+            assertTrue(log.contains("$ apt-get update") && log.contains("composer:2") && log.contains("node:26"), log);
+            assertEquals("42\n 200", get("image", "built.txt"));
             assertEquals("mysql pgsql de_DE [true,true,true] 200", get("image", ""));
 
             Files.writeString(machine.home().resolve("image/public/index.php"), "echo ' again';", StandardOpenOption.APPEND);
